@@ -9,7 +9,7 @@ shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/{gates,site}
     "$root"/node/src/main/package/bin/*
     node/src/main/resources/dev/covey/node/{bundle/install,upgrade/unpack}.sh
     tools/package/{try-package,debian/postinst,debian/prerm,debian/postrm}
-    e2e/src/test/resources/dev/covey/e2e/acceptance/{block-storage,table-data}.sh
+    e2e/src/test/resources/dev/covey/e2e/acceptance/{guests/block-storage,clients/table-data}.sh
     tools/test/{storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
 
 # Maven's arguments to compile the program and its tests and to write down their class paths.

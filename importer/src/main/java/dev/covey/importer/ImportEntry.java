@@ -1,8 +1,8 @@
 package dev.covey.importer;
 
 import dev.covey.importer.panel.ImportNote;
-import dev.covey.model.ImportReport.ImportItem;
-import dev.covey.model.ImportReport.ImportOutcome;
+import dev.covey.model.vpn.ImportReport.ImportItem;
+import dev.covey.model.vpn.ImportReport.ImportOutcome;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

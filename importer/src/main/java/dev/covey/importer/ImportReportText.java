@@ -1,10 +1,10 @@
 package dev.covey.importer;
 
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.model.ImportReport;
-import dev.covey.model.ImportReport.ImportItem;
 import dev.covey.model.PluralForms;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.ImportReport;
+import dev.covey.model.vpn.ImportReport.ImportItem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

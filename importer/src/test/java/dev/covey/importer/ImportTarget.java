@@ -9,11 +9,11 @@ import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.MasterApi;
-import dev.covey.model.ImportReport;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.ImportReport;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -34,7 +34,7 @@ final class ImportTarget implements AutoCloseable {
         fixture.time.step(Duration.between(fixture.time.instant(), PanelSample.RECORDED));
         new ResourceSeeder(fixture.store)
                 .change(
-                        Type.NODE,
+                        CoreKinds.NODE,
                         ApiFixture.NODE,
                         node -> Json.read(Json.tree(node).set("ports", Json.tree(NodePorts.at(9440))), NodeSpec.class));
         Optional<Path> socket = Optional.of(directory.resolve("api.sock"));

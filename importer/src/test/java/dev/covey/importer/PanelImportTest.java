@@ -7,11 +7,11 @@ import static dev.covey.importer.PanelSample.XUI_3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.model.ImportReport;
-import dev.covey.model.ImportReport.ImportItem;
-import dev.covey.model.ImportReport.ImportOutcome;
-import dev.covey.model.NodeRole;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.vpn.ImportReport;
+import dev.covey.model.vpn.ImportReport.ImportItem;
+import dev.covey.model.vpn.ImportReport.ImportOutcome;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.ca.PlaceholderCertificate;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
@@ -86,7 +86,7 @@ final class PanelImportTest {
         assertThat(report.files()).containsExactly(file.toRealPath().toString());
         assertThat(report.notes().toString()).contains(key + ", which was not read");
         assertThat(new Resources(cluster.fixture.store.view())
-                        .find(Type.PANEL, "old")
+                        .find(VpnKinds.PANEL, "old")
                         .spec()
                         .certificate())
                 .isEmpty();

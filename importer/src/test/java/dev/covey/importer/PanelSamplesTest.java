@@ -3,7 +3,7 @@ package dev.covey.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.ImportReport;
+import dev.covey.model.vpn.ImportReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

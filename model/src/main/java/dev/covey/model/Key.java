@@ -1,8 +1,5 @@
 package dev.covey.model;
 
-import java.util.Arrays;
-import java.util.Optional;
-
 /**
  * The identity of one resource. The row of its specification is {@code r/KIND/ID}, of its status {@code s/KIND/ID}, of
  * its name {@code n/KIND/NAME} (the row that keeps names unique).
@@ -26,31 +23,17 @@ public record Key(Kind kind, String id) implements Comparable<Key> {
 
     /** The prefix of all specification rows of a kind. */
     public static String specPrefix(Kind kind) {
-        return kind.specPrefix;
+        return kind.specPrefix();
     }
 
     /** The prefix of all status rows of a kind. */
     public static String statusPrefix(Kind kind) {
-        return kind.statusPrefix;
+        return kind.statusPrefix();
     }
 
     /** The store key of the row that holds the id of the resource with this name. */
     public static String nameRow(Kind kind, String name) {
         return "n/" + kind.word() + "/" + DisplayNames.normalized(name);
-    }
-
-    /** Returns the resource whose specification a store key holds; empty for any other row. */
-    public static Optional<Key> ofSpecRow(String row) {
-        return row.startsWith(SPECS) ? parse(row.substring(SPECS.length())) : Optional.empty();
-    }
-
-    /** Parses what {@link #toString} returns; empty for any other text. */
-    public static Optional<Key> parse(String text) {
-        String[] parts = text.split("/", 2);
-        return Arrays.stream(Kind.values())
-                .filter(kind -> parts.length == 2 && kind.word().equals(parts[0]))
-                .findFirst()
-                .map(kind -> new Key(kind, parts[1]));
     }
 
     @Override

@@ -1,32 +1,4 @@
 package dev.covey.model;
 
-/** The desired state of a resource, as declared by its owner. */
-public sealed interface ResourceSpec
-        permits ClusterSpec,
-                NodeSpec,
-                JoinStringSpec,
-                InboundSpec,
-                SplitListSpec,
-                RouteSpec,
-                UserSpec,
-                PanelSpec,
-                PlanSpec,
-                ImageSpec,
-                CloudSpec,
-                FlavorSpec,
-                InstanceSpec,
-                VolumeSpec,
-                PoolSpec,
-                RepositorySpec,
-                KeypairSpec,
-                SecretSpec,
-                NetworkSpec,
-                SegmentSpec,
-                DomainSpec,
-                LoadBalancerSpec,
-                OperationSpec,
-                EventSpec,
-                AdminSpec,
-                SessionSpec,
-                TokenSpec,
-                AuditSpec {}
+/** The desired state of a resource, as declared by its owner. Each implementation belongs to one {@link Kind}. */
+public interface ResourceSpec {}

@@ -25,8 +25,11 @@ public @interface Setting {
     /** True for an optional input, such as a key, that the kind takes out of the settings before they are stored. */
     boolean writeOnly() default false;
 
-    /** The kind whose ids it holds, if any. Users may give names instead. They must exist when it is set. */
-    Kind[] refersTo() default {};
+    /**
+     * The specification of the kind whose ids it holds, if any. Users may give names instead. They must exist when it
+     * is set.
+     */
+    Class<? extends ResourceSpec>[] refersTo() default {};
 
     /** The smallest number that the record's constructor accepts, for the API's document. */
     long min() default Long.MIN_VALUE;

@@ -3,6 +3,8 @@ package dev.covey.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.net.HostPort;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,8 +53,8 @@ final class FieldChecksTest {
 
     @Test
     void everyKindHasOneSpecificationAndOnePathWord() {
-        for (Kind kind : Kind.values()) {
-            assertThat(Kind.ofPlural(kind.plural())).contains(kind);
+        for (Kind kind : KindCatalog.ALL) {
+            assertThat(KindCatalog.ofPlural(kind.plural())).contains(kind);
         }
     }
 }

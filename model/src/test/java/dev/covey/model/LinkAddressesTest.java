@@ -3,6 +3,10 @@ package dev.covey.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.Set;

@@ -1,16 +1,17 @@
 package dev.covey.simulation;
 
 import dev.covey.master.platform.dispatch.MasterListBuilder;
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.NodeRole;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
@@ -159,14 +160,14 @@ public final class ClusterSimulation {
     /** Writes an image before anything runs; the first one brings a flavor. */
     public void image(String name) {
         seed().create(name, new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
-        if (new Resources(store().view()).get(Type.FLAVOR, "small").isEmpty()) {
+        if (new Resources(store().view()).get(GuestKinds.FLAVOR, "small").isEmpty()) {
             seed().create("small", new FlavorSpec(1000, 1L << 30, 0));
         }
     }
 
     /** Writes an instance before anything runs. */
     public void instance(String name, InstanceClass kind) {
-        if (new Resources(store().view()).get(Type.IMAGE, "web").isEmpty()) {
+        if (new Resources(store().view()).get(GuestKinds.IMAGE, "web").isEmpty()) {
             image("web");
         }
         seed().create(
@@ -191,7 +192,7 @@ public final class ClusterSimulation {
                                 .withReplication(Optional.of(new VolumeSpec.Replication(replica, 1)))
                                 .attachedTo(instance));
         seed().change(
-                        Type.WORKER_INSTANCE,
+                        GuestKinds.WORKER_INSTANCE,
                         instance,
                         spec -> spec.with(spec.options().withVolumes(List.of(new VolumeMount(name, "/data")))));
     }
@@ -215,7 +216,9 @@ public final class ClusterSimulation {
         store().view().list("").forEach(lines::learn);
         history.follow(world.group());
         for (SimulatedMachine machine : machines()) {
-            if (new Resources(store().view()).get(Type.NODE, machine.name()).isPresent()) {
+            if (new Resources(store().view())
+                    .get(CoreKinds.NODE, machine.name())
+                    .isPresent()) {
                 startNode(machine.name());
             }
         }

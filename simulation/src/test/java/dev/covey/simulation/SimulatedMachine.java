@@ -1,8 +1,8 @@
 package dev.covey.simulation;
 
 import dev.covey.agent.vpn.driver.VpnDriver;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.client.SimulatedClient;

@@ -3,10 +3,10 @@ package dev.covey.simulation;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.LostChange;
 import dev.covey.master.cluster.recovery.NewEpoch;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
@@ -63,7 +63,7 @@ public final class SimulatedRecovery {
 
     private RecoveryRecord recovery(SimulatedMachine survivor, KeySpace old) {
         List<RecoveryRecord.Lost> lost = new Resources(new KeySpaceView(old))
-                .list(Type.NODE).stream()
+                .list(CoreKinds.NODE).stream()
                         .filter(node -> node.spec().mayVote())
                         .filter(node -> !node.id().equals(survivor.name()))
                         .map(SimulatedRecovery::lost)

@@ -1,7 +1,7 @@
 package dev.covey.store;
 
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.CorruptValueException;

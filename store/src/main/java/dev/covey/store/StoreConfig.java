@@ -1,6 +1,6 @@
 package dev.covey.store;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.store.etcd.RowCipher;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.covey.store;
 
-import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.MasterKeys;

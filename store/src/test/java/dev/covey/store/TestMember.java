@@ -1,6 +1,6 @@
 package dev.covey.store;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.EtcdProgram;

@@ -1,8 +1,8 @@
 package dev.covey.wire;
 
-import dev.covey.model.InboundEndpoint;
-import dev.covey.model.WayIn;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.WayIn;
 import dev.covey.wire.v1.EndpointItem;
 import dev.covey.wire.v1.WayItem;
 

@@ -1,10 +1,10 @@
 package dev.covey.wire;
 
 import com.google.protobuf.ByteString;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeLink;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
 import dev.covey.wire.v1.LinkAlternatives;
 import dev.covey.wire.v1.Master;
 import dev.covey.wire.v1.Masters;

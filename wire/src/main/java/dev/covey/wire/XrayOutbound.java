@@ -1,10 +1,10 @@
 package dev.covey.wire;
 
-import dev.covey.model.InboundEndpoint;
-import dev.covey.model.VpnAccount;
-import dev.covey.model.WayIn;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.VpnAccount;
+import dev.covey.model.vpn.WayIn;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.X509Fingerprint;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.covey.agent.vpn;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
-import dev.covey.model.VpnAccount;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.VpnAccount;
 import dev.covey.wire.UserCredentials;
 import dev.covey.wire.v1.ImportedSecretItem;
 import dev.covey.wire.v1.UserItem;

@@ -4,7 +4,7 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.model.DisplayNames;
-import dev.covey.model.VolumeMount;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.json.Json;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.covey.cli.apply;
 
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.model.VolumeMount;
+import dev.covey.model.guests.storage.VolumeMount;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.covey.cli.client;
 
-import dev.covey.model.ClusterAddresses;
-import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.ClusterAddresses;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.token.BearerTokens;
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.elastic.ElasticKinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +34,6 @@ public final class CloudCommands {
             offered.add(Column.of(
                     "Its " + CellFormatter.safe(kind).replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT), kind));
         });
-        KindCommands.columns(Kind.CLOUD).and(offered).show(options.output(), cloud);
+        KindCommands.columns(ElasticKinds.CLOUD).and(offered).show(options.output(), cloud);
     }
 }

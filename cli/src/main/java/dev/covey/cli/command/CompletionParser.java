@@ -7,6 +7,8 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.Kind;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.CoreKinds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,15 +130,15 @@ final class CompletionParser {
             case "KIND" -> ManifestExporter.kinds();
             case "REPOSITORY" -> names(ApiRequests.of(RepositoryCommands.ALL));
             default ->
-                Stream.of(Kind.values())
-                        .filter(kind -> kind.named() && kind.name().equals(label))
+                KindCatalog.ALL.stream()
+                        .filter(kind -> kind.named() && kind.placeholder().equals(label))
                         .flatMap(kind -> names(collection(kind)).stream())
                         .toList();
         };
     }
 
     private static String collection(Kind kind) {
-        boolean outsideClusters = kind == Kind.CLUSTER || kind == Kind.ADMIN || kind == Kind.TOKEN;
+        boolean outsideClusters = kind == CoreKinds.CLUSTER || kind == CoreKinds.ADMIN || kind == CoreKinds.TOKEN;
         return outsideClusters ? "/v1/" + kind.plural() : ApiRequests.of(kind.plural());
     }
 

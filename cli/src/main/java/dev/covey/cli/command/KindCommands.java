@@ -9,6 +9,7 @@ import dev.covey.model.KindDescription;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Flag;
 import dev.covey.model.KindDescription.Verb;
+import dev.covey.model.catalog.KindCatalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -59,7 +60,7 @@ public final class KindCommands {
         if (one.isPresent()) {
             return one.get();
         }
-        KindCommands commands = new KindCommands(Stream.of(Kind.values())
+        KindCommands commands = new KindCommands(KindCatalog.ALL.stream()
                 .filter(each -> commandName(each).equals(name))
                 .findFirst()
                 .orElseThrow());
@@ -230,7 +231,7 @@ public final class KindCommands {
         return PositionalParamSpec.builder()
                 .index("0")
                 .type(String.class)
-                .paramLabel(kind.named() ? kind.name() : "ID")
+                .paramLabel(kind.named() ? kind.placeholder() : "ID")
                 .description("The %s's %s.".formatted(noun(), kind.named() ? "name or id" : "id"));
     }
 

@@ -1,6 +1,6 @@
 package dev.covey.cli.command;
 
-import dev.covey.model.NodeLink;
+import dev.covey.model.cluster.nodes.NodeLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -153,7 +153,7 @@ public final class NodeCommands {
         ObjectNode found = globalOptions.client().get(path).json().asObject();
         JsonNode claims = globalOptions.client().list(path + "/claims").path("items");
         OutputPrinter output = globalOptions.output();
-        KindCommands.columns(Kind.NODE).show(output, found.set("claims", claims));
+        KindCommands.columns(CoreKinds.NODE).show(output, found.set("claims", claims));
         if (!output.isMachineReadable()) {
             output.value("");
             output.value("%-26s%s".formatted("PORT, ADDRESS OR NAME", "USED BY"));

@@ -4,7 +4,7 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
-import dev.covey.model.OperationSpec;
+import dev.covey.model.cluster.OperationSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -5,11 +5,11 @@ import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TerminalQrCode;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.Kind;
 import dev.covey.model.KindDescription;
 import dev.covey.model.ShellWords;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.VpnKinds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -79,7 +79,7 @@ public final class UserCommands {
                 .post(ApiRequests.of(ALL) + ":bulk" + (plan ? "?plan=true" : ""), request)
                 .json();
         var verb = new KindDescription.Verb("create", "", "", "", false);
-        new KindWriter(options, Kind.USER, verb, request, plan, List.of(), WriteHook.NONE)
+        new KindWriter(options, VpnKinds.USER, verb, request, plan, List.of(), WriteHook.NONE)
                 .report(result.path("items").valueStream().toList());
     }
 

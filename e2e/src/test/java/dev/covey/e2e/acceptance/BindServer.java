@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.List;
 
 /** BIND on a host: the primary server of {@code example.org}, which takes signed updates. */
-final class BindServer {
+public final class BindServer {
 
     /** The name that the key may change. */
-    static final String NAME = "covey.example.org";
+    public static final String NAME = "covey.example.org";
 
     private static final Duration SHORT = Duration.ofSeconds(20);
 
@@ -21,7 +21,7 @@ final class BindServer {
     }
 
     /** Starts it. */
-    static BindServer on(LabHost host) {
+    public static BindServer on(LabHost host) {
         String named = TestMachines.program("named", "COVEY_NAMED");
         host.run("""
                 mkdir -p /run/named /var/lib/bind
@@ -51,22 +51,22 @@ final class BindServer {
     }
 
     /** The key, as a file for whoever may update the name. */
-    String key() {
+    public String key() {
         return host.run("cat /etc/bind/covey.key");
     }
 
     /** Has another host ask it. */
-    void serves(LabHost other) {
+    public void serves(LabHost other) {
         other.run("printf 'nameserver %s\\n' >/etc/resolv.conf".formatted(host.address()));
     }
 
     /** The addresses that a host finds for the name. */
-    static List<String> addresses(LabHost host) {
+    public static List<String> addresses(LabHost host) {
         return addresses(host, NAME);
     }
 
     /** The addresses that a host finds for another name. */
-    static List<String> addresses(LabHost host, String name) {
+    public static List<String> addresses(LabHost host, String name) {
         return host.tried(SHORT, "getent ahostsv4 %s | cut -d' ' -f1 | sort -u".formatted(name))
                 .lines()
                 .toList();

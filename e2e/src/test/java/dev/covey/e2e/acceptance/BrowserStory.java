@@ -39,7 +39,7 @@ public final class BrowserStory {
     }
 
     /** Runs the story with the variables that describe its cluster, and returns its exit code. */
-    int run(TestMachines machines, Map<String, String> variables) throws IOException {
+    public int run(TestMachines machines, Map<String, String> variables) throws IOException {
         ShellRunner.Result result = run(machines.host("browser", 30), variables);
         System.out.println(result.output());
         return result.exit();

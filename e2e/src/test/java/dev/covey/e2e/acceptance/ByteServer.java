@@ -24,7 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class ByteServer {
 
     /** Bytes a second of a slow answer. */
-    static final long SLOW = 8_000_000;
+    public static final long SLOW = 8_000_000;
 
     /** The last byte of an endless answer. */
     static final int END = 1;

@@ -15,7 +15,7 @@ import org.opentest4j.TestAbortedException;
  *
  * @param <T> what the tests use to reach the cluster
  */
-final class ClassCluster<T> implements TestExecutionExceptionHandler, AfterAllCallback {
+public final class ClassCluster<T> implements TestExecutionExceptionHandler, AfterAllCallback {
 
     private final Function<TestMachines, T> setUp;
     private @Nullable NamespaceLab lab;
@@ -24,12 +24,12 @@ final class ClassCluster<T> implements TestExecutionExceptionHandler, AfterAllCa
     private TestAbortedException skip = new TestAbortedException("the cluster did not start; see the first test");
     private boolean attempted;
 
-    ClassCluster(Function<TestMachines, T> setUp) {
+    public ClassCluster(Function<TestMachines, T> setUp) {
         this.setUp = setUp;
     }
 
     /** Returns the cluster. Only the first call starts it; if that failed or was skipped, later tests are skipped. */
-    T get() {
+    public T get() {
         if (!attempted) {
             attempted = true;
             try {

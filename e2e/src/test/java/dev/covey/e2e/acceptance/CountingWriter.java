@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * Counts upwards in the cluster's title, through any master. It repeats each request until it is acknowledged, and once
  * more after the next one. The cluster's generation therefore tells whether a write was lost or applied twice.
  */
-final class CountingWriter {
+public final class CountingWriter {
 
     private final List<LabHost> hosts;
     private final String token;
@@ -29,7 +29,7 @@ final class CountingWriter {
     private final AtomicLong acknowledged = new AtomicLong();
     private int next;
 
-    CountingWriter(List<LabHost> hosts, String token) {
+    public CountingWriter(List<LabHost> hosts, String token) {
         this.hosts = hosts;
         this.token = token;
         this.firstGeneration = cluster(hosts.getFirst()).path("generation").asLong();
@@ -39,12 +39,12 @@ final class CountingWriter {
         return TestMachines.answer(host, "/v1/clusters/self");
     }
 
-    long acknowledged() {
+    public long acknowledged() {
         return acknowledged.get();
     }
 
     /** Makes one attempt; for one thread. */
-    void step() {
+    public void step() {
         long last = acknowledged.get();
         if (send(last + 1)) {
             acknowledged.incrementAndGet();
@@ -76,7 +76,7 @@ final class CountingWriter {
     }
 
     /** Checks the first answer of a master that is not marked as stale. */
-    void verify(LabHost master) {
+    public void verify(LabHost master) {
         long atLeast = acknowledged.get();
         JsonNode cluster = Awaitility.await(master.name() + " has a quorum")
                 .atMost(Duration.ofMinutes(2))

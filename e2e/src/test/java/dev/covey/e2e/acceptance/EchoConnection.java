@@ -8,21 +8,21 @@ import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
 
 /** A running {@link EchoClient}. */
-record EchoConnection(RunningProcess client) implements AutoCloseable {
+public record EchoConnection(RunningProcess client) implements AutoCloseable {
 
     /**
      * Connects from a host, and waits for the first answers.
      *
      * @param wrapper a command prefix, such as one that enters a container's network
      */
-    static EchoConnection open(TestMachines machines, LabHost host, String wrapper, String address) {
+    public static EchoConnection open(TestMachines machines, LabHost host, String wrapper, String address) {
         EchoConnection connection = new EchoConnection(machines.startClass(host, wrapper, EchoClient.class, address));
         connection.awaitAnswers();
         return connection;
     }
 
     /** Waits for further answers; fails if the connection has broken. */
-    void awaitAnswers() {
+    public void awaitAnswers() {
         long before = last(1);
         await("the guest answers")
                 .atMost(Duration.ofMinutes(2))

@@ -25,16 +25,16 @@ import java.util.regex.Pattern;
  *   <li>{@code not-run="reason"}: cannot be run here.
  * </ul>
  */
-record FencedCodeBlock(String place, String language, Map<String, String> marks, List<String> body) {
+public record FencedCodeBlock(String place, String language, Map<String, String> marks, List<String> body) {
 
     private static final Set<String> KNOWN = Set.of("host", "exit", "answer", "background", "last", "not-run");
     private static final Pattern MARK = Pattern.compile("([a-z-]+)(?:=(?:\"([^\"]*)\"|(\\S+)))?");
 
     /** One command and the lines that the document shows as its answer. */
-    record Shown(String command, List<String> answer) {}
+    public record Shown(String command, List<String> answer) {}
 
     /** All blocks of a document, in order. */
-    static List<FencedCodeBlock> of(Path document) {
+    public static List<FencedCodeBlock> of(Path document) {
         try {
             List<FencedCodeBlock> fences = new ArrayList<>();
             List<String> lines = Files.readAllLines(document);
@@ -74,24 +74,24 @@ record FencedCodeBlock(String place, String language, Map<String, String> marks,
         return language.equals("sh") || language.equals("console");
     }
 
-    boolean run() {
+    public boolean run() {
         return commands() && !marks.containsKey("not-run");
     }
 
-    boolean has(String mark) {
+    public boolean has(String mark) {
         return marks.containsKey(mark);
     }
 
-    String host() {
+    public String host() {
         return marks.getOrDefault("host", "one");
     }
 
-    int exit() {
+    public int exit() {
         return Integer.parseInt(marks.getOrDefault("exit", "0"));
     }
 
     /** A script is one command; a console has one after each dollar sign. */
-    List<Shown> shown() {
+    public List<Shown> shown() {
         if (language.equals("sh")) {
             return List.of(new Shown(String.join("\n", body), List.of()));
         }
@@ -110,7 +110,7 @@ record FencedCodeBlock(String place, String language, Map<String, String> marks,
      * A line of an answer as a pattern: blanks stand for any blanks, a number for any number, and {@code …} for
      * anything.
      */
-    static Pattern shape(String line) {
+    public static Pattern shape(String line) {
         StringBuilder pattern = new StringBuilder();
         Matcher token = Pattern.compile("\\s+|[0-9]+|…|[^\\s0-9…]+").matcher(line.strip());
         while (token.find()) {

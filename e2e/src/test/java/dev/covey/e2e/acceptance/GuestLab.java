@@ -30,8 +30,8 @@ public final class GuestLab {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
 
-    final TestMachines machines;
-    final LabHost master;
+    public final TestMachines machines;
+    public final LabHost master;
     private final Map<LabHost, Integer> numbers = new HashMap<>();
     private final boolean systemd;
     private int starts;
@@ -41,17 +41,17 @@ public final class GuestLab {
      *
      * @param worker whether the master is a worker as well
      */
-    GuestLab(TestMachines machines, boolean worker) {
+    public GuestLab(TestMachines machines, boolean worker) {
         this(machines, worker, false);
     }
 
     /** Starts a cluster of one whose nodes are systemd services, as they are in production. */
-    static GuestLab underSystemd(TestMachines machines) {
+    public static GuestLab underSystemd(TestMachines machines) {
         return new GuestLab(machines, true, true);
     }
 
     /** The same with a master that is no worker. */
-    static GuestLab masterUnderSystemd(TestMachines machines) {
+    public static GuestLab masterUnderSystemd(TestMachines machines) {
         return new GuestLab(machines, false, true);
     }
 
@@ -98,7 +98,7 @@ public final class GuestLab {
     }
 
     /** Adds workers, which have a bridge vmbr0 on the lab's switch. */
-    List<LabHost> workers(String... names) {
+    public List<LabHost> workers(String... names) {
         List<LabHost> hosts = Stream.of(names).map(this::host).toList();
         String string = machines.value(master, "join-info --role worker --uses " + names.length);
         for (LabHost host : hosts) {
@@ -124,17 +124,17 @@ public final class GuestLab {
     }
 
     /** Kills Covey's own process on a host, and nothing that it has started. */
-    void killAgent(LabHost host) {
+    public void killAgent(LabHost host) {
         host.run("kill -9 $(cat /var/lib/covey/run/ready)");
     }
 
     /** Stops Covey's own process on a host for longer than its sessions last. */
-    static void pause(LabHost host) {
+    public static void pause(LabHost host) {
         host.run("pid=$(cat /var/lib/covey/run/ready); kill -STOP $pid; sleep 12; kill -CONT $pid");
     }
 
     /** Starts a snapshot of a volume on the master, and runs a script once its guard waits. */
-    void duringFreeze(String volume, String script) {
+    public void duringFreeze(String volume, String script) {
         String watch = """
                 pid=$(cat /var/lib/covey/run/ready); echo watching
                 for _ in $(seq 6000); do
@@ -153,7 +153,7 @@ public final class GuestLab {
     }
 
     /** Waits until no snapshot is being taken, and checks that a volume has none. */
-    void assertNoSnapshot(String volume) {
+    public void assertNoSnapshot(String volume) {
         await("the snapshot has failed")
                 .atMost(BOUND)
                 .ignoreExceptions()
@@ -166,14 +166,14 @@ public final class GuestLab {
     }
 
     /** Starts an operation and returns its id. */
-    String start(String arguments) {
+    public String start(String arguments) {
         return Json.readTree(Json.utf8(covey(arguments + " --no-wait -o json")))
                 .path("id")
                 .asString();
     }
 
     /** Waits until an operation has ended, and returns its status. */
-    JsonNode awaitEnd(String operation) {
+    public JsonNode awaitEnd(String operation) {
         await("the end of " + operation)
                 .atMost(BOUND.multipliedBy(2))
                 .ignoreExceptions()
@@ -185,14 +185,14 @@ public final class GuestLab {
     }
 
     /** Starts Covey on a host again, and waits until the master has heard from it. */
-    void startAgent(LabHost host) {
+    public void startAgent(LabHost host) {
         host.run("rm -f /var/lib/covey/run/ready");
         TestMachines.ready(host, machines.startOptimized(host, "server-" + ++starts, "server"));
         VpnTestCluster.until(host.name() + " is back", () -> isReady(host));
     }
 
     /** Boots a host that is off, and waits until the master has heard from it. */
-    void powerOn(LabHost host) {
+    public void powerOn(LabHost host) {
         boot(host);
         if (systemd) {
             host.run("systemctl start multi-user.target");
@@ -203,7 +203,7 @@ public final class GuestLab {
     }
 
     /** Boots a host that is off, without starting Covey. */
-    void boot(LabHost host) {
+    public void boot(LabHost host) {
         host.boot();
         if (systemd) {
             host.startSystemd();
@@ -212,12 +212,12 @@ public final class GuestLab {
     }
 
     /** Runs a command that must succeed. */
-    String covey(String arguments) {
+    public String covey(String arguments) {
         return machines.covey(master, arguments);
     }
 
     /** Runs a command that must fail, and returns what it says. */
-    String refused(String arguments) {
+    public String refused(String arguments) {
         ShellRunner.Result result = machines.run(master, arguments);
         assertThat(result.exit())
                 .as("exit code of '%s': %s", arguments, result.output())
@@ -225,17 +225,17 @@ public final class GuestLab {
         return result.output();
     }
 
-    JsonNode api(String path) {
+    public JsonNode api(String path) {
         return TestMachines.asked(master, path);
     }
 
     /** Returns the name of an instance's worker. */
-    String workerOf(String instance) {
+    public String workerOf(String instance) {
         return api("instances/" + instance).at("/status/nodeName").asString();
     }
 
     /** Waits until an instance is in a state, such as {@code Running}. */
-    void awaitState(String instance, String state) {
+    public void awaitState(String instance, String state) {
         VpnTestCluster.until(
                 instance + " is " + state,
                 () -> api("instances/" + instance)
@@ -245,7 +245,7 @@ public final class GuestLab {
     }
 
     /** Runs a script in a container, or through the guest agent in a virtual machine. */
-    String exec(String instance, String script) {
+    public String exec(String instance, String script) {
         ShellRunner.Result result = tryExec(instance, script);
         assertThat(result.exit())
                 .as("exit code of '%s' in %s: %s", script, instance, result.output())
@@ -279,7 +279,7 @@ public final class GuestLab {
     }
 
     /** Waits until a script succeeds in an instance, and returns its output. */
-    String awaitExec(String instance, String script) {
+    public String awaitExec(String instance, String script) {
         AtomicReference<ShellRunner.Result> last = new AtomicReference<>();
         await("'%s' in %s".formatted(script, instance))
                 .atMost(BOUND)
@@ -296,19 +296,19 @@ public final class GuestLab {
     }
 
     /** Waits until a virtual machine has its address and its data partition. */
-    void awaitBoot(String instance) {
+    public void awaitBoot(String instance) {
         awaitExec(
                 instance,
                 "grep -q /data /proc/mounts && ip route | grep -q default && netstat -ltn | grep -q" + " :80");
     }
 
     /** Returns how many QEMU processes run on a host. */
-    static int qemuCount(LabHost host) {
+    public static int qemuCount(LabHost host) {
         return Integer.parseInt(host.run("pgrep -c -r R,S,D,T qemu-system || :").strip());
     }
 
     /** Returns the names of the files in a host's default pool. */
-    static List<String> disks(LabHost host) {
+    public static List<String> disks(LabHost host) {
         return host.run("ls /var/lib/covey/guests/volumes/data 2>/dev/null || :")
                 .lines()
                 .toList();

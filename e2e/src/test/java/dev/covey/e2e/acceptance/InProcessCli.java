@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /**
  * Runs the command line in the test's JVM, through the Unix socket of a host's master, at a tenth of the cost of a
- * process. {@link DocumentedCommandsTest} runs the same commands as processes.
+ * process. {@code DocumentedCommandsTest} runs the same commands as processes.
  */
 public final class InProcessCli {
 

@@ -44,7 +44,7 @@ public record MigrationComparison(Waits covey, long plainWait) {
     }
 
     /** Leaves the virtual machine "vm" running on the first worker, at 10.77.0.100. */
-    static Waits withCovey(GuestLab lab, List<LabHost> workers, int roundTrips) {
+    public static Waits withCovey(GuestLab lab, List<LabHost> workers, int roundTrips) {
         String address = prepare(lab);
         try (EchoConnection bridged = EchoConnection.open(lab.machines, lab.master, "", "10.77.0.100");
                 EchoConnection routed = EchoConnection.open(lab.machines, lab.master, IN_CONTAINER, address)) {

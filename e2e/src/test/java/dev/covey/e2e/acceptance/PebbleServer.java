@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Let's Encrypt's test ACME server, on a host that the others know by the name {@code pebble}. */
-final class PebbleServer {
+public final class PebbleServer {
 
-    static final String DIRECTORY = "acme://pebble/pebble:14000";
+    public static final String DIRECTORY = "acme://pebble/pebble:14000";
 
     private PebbleServer() {}
 
     /** Starts it, and saves the root of the certificates that it issues as /root/root.pem on its host. */
-    static void start(LabHost host) {
+    public static void start(LabHost host) {
         String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
         host.run("""
                 cat >/root/pebble.json <<'END'

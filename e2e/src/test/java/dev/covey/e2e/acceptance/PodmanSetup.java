@@ -71,7 +71,7 @@ public final class PodmanSetup {
      * @param password that the registry asks 'ci' for
      * @return what the image is called there, on that host
      */
-    static String registry(LabHost host, String file, String password) {
+    public static String registry(LabHost host, String file, String password) {
         host.run("""
                 cat >/root/registry.yml <<'END'
                 version: 0.1

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
  * @param headings none if the output has no table
  * @param emptyColumns the headings of the columns that have a value in no row
  */
-record PrintedTable(List<String> headings, List<String> emptyColumns) {
+public record PrintedTable(List<String> headings, List<String> emptyColumns) {
     private static final Pattern HEADINGS = Pattern.compile("[A-Z][A-Z/ -]*  [A-Z][A-Z/ -]*");
     private static final Pattern HEADING = Pattern.compile("\\S+( \\S+)*");
 
-    static PrintedTable in(String output) {
+    public static PrintedTable in(String output) {
         List<String> lines = output.lines()
                 .dropWhile(HEADINGS.asMatchPredicate().negate())
                 .takeWhile(line -> !line.isEmpty())
@@ -37,7 +37,7 @@ record PrintedTable(List<String> headings, List<String> emptyColumns) {
     }
 
     /** Fails unless the output has a table in which every column has a value. */
-    static void assertFilled(String output) {
+    public static void assertFilled(String output) {
         PrintedTable table = in(output);
         assertThat(table.headings()).as(output).isNotEmpty();
         assertThat(table.emptyColumns()).as(output).isEmpty();

@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  * {@code ./dev test} runs all classes with the tag {@code shared} in one JVM. The cluster ends with that JVM. For one
  * thread.
  */
-final class SharedCluster {
+public final class SharedCluster {
 
     private static @Nullable SharedCluster idle;
 
     private final NamespaceLab lab = NamespaceLab.open();
     private final Map<LabHost, RunningProcess> processes = new HashMap<>();
 
-    final TestMachines machines = new TestMachines(lab);
-    final LabHost one = machines.host("one", 1);
-    final LabHost two = machines.host("two", 2);
-    final LabHost three = machines.host("three", 3);
+    public final TestMachines machines = new TestMachines(lab);
+    public final LabHost one = machines.host("one", 1);
+    public final LabHost two = machines.host("two", 2);
+    public final LabHost three = machines.host("three", 3);
 
     private SharedCluster() {}
 
@@ -35,12 +35,12 @@ final class SharedCluster {
      * Runs a test that leaves three running masters and no other node. It begins with {@link #one} active. After a
      * failure the next test gets a new cluster.
      */
-    static void borrow(Consumer<SharedCluster> test) {
+    public static void borrow(Consumer<SharedCluster> test) {
         idle = run(test);
     }
 
     /** Runs a test that damages the cluster; the next test gets a new one. */
-    static void consume(Consumer<SharedCluster> test) {
+    public static void consume(Consumer<SharedCluster> test) {
         run(test).lab.close();
     }
 
@@ -73,21 +73,21 @@ final class SharedCluster {
         });
     }
 
-    List<LabHost> masters() {
+    public List<LabHost> masters() {
         return List.of(one, two, three);
     }
 
     /** Joins a host under its own name and waits until it is ready. */
-    void join(LabHost host, String role) {
+    public void join(LabHost host, String role) {
         start(host, "join " + machines.value(one, "join-info --role " + role));
     }
 
     /** Runs a node with a command such as {@code server} and waits until it is ready. */
-    void start(LabHost host, String command) {
+    public void start(LabHost host, String command) {
         processes.put(host, TestMachines.ready(host, machines.start(host, "node", command)));
     }
 
-    RunningProcess process(LabHost host) {
+    public RunningProcess process(LabHost host) {
         return Objects.requireNonNull(processes.get(host));
     }
 }

@@ -40,7 +40,7 @@ public final class TestMachines {
     private final NamespaceLab lab;
     private final String xray;
 
-    TestMachines(NamespaceLab lab) {
+    public TestMachines(NamespaceLab lab) {
         this.lab = lab;
         this.xray = program("xray", "COVEY_XRAY");
         // Once for all tests: each master would pack the program for itself, a minute of work.
@@ -68,7 +68,7 @@ public final class TestMachines {
     }
 
     /** A program that tests need; without it they are skipped with the reason. */
-    static String program(String name, String variable) {
+    public static String program(String name, String variable) {
         Optional<String> found = Optional.ofNullable(System.getenv(variable))
                 .filter(p -> Files.isExecutable(Path.of(p)))
                 .or(() -> onPath(name));
@@ -85,7 +85,7 @@ public final class TestMachines {
         }
     }
 
-    static Optional<String> onPath(String name) {
+    public static Optional<String> onPath(String name) {
         return List.of(System.getenv("PATH").split(":")).stream()
                 .map(dir -> Path.of(dir, name))
                 .filter(Files::isExecutable)
@@ -113,7 +113,7 @@ public final class TestMachines {
     }
 
     /** Runs a command of Covey once. */
-    ShellRunner.Result run(LabHost host, String arguments) {
+    public ShellRunner.Result run(LabHost host, String arguments) {
         return InProcessCli.canRun(host, arguments)
                 ? InProcessCli.run(host, BOUND, arguments)
                 : host.result(BOUND, command(arguments));
@@ -131,7 +131,7 @@ public final class TestMachines {
     }
 
     /** The exit code of a command of Covey. */
-    int exit(LabHost host, String arguments) {
+    public int exit(LabHost host, String arguments) {
         return run(host, arguments).exit();
     }
 
@@ -139,7 +139,7 @@ public final class TestMachines {
      * Tries to create a route, for tests that wait until a cluster accepts writes. An earlier try whose outcome was
      * unknown may have created it.
      */
-    boolean writes(LabHost host, String route) {
+    public boolean writes(LabHost host, String route) {
         return exit(host, "route create " + route) == 0 || exit(host, "route show " + route) == 0;
     }
 
@@ -159,22 +159,22 @@ public final class TestMachines {
     }
 
     /** What the API answers about something of the cluster, such as {@code nodes}. */
-    static JsonNode asked(LabHost host, String path) {
+    public static JsonNode asked(LabHost host, String path) {
         return answer(host, "/v1/clusters/self/" + path);
     }
 
     /** What the API answers to root on this host. */
-    static JsonNode answer(LabHost host, String path) {
+    public static JsonNode answer(LabHost host, String path) {
         return InProcessCli.client(host).get(path).json();
     }
 
     /** Starts a command of Covey that goes on. */
-    RunningProcess start(LabHost host, String label, String arguments) {
+    public RunningProcess start(LabHost host, String label, String arguments) {
         return begin(host, label, "env " + command(BuiltProgram.nodeEnvironment(), arguments));
     }
 
     /** Starts a node with optimized cryptography, for sending guests or the program to other machines. */
-    RunningProcess startOptimized(LabHost host, String label, String arguments) {
+    public RunningProcess startOptimized(LabHost host, String label, String arguments) {
         return begin(host, label, "env " + command(BuiltProgram.bulkNodeEnvironment(), arguments));
     }
 
@@ -185,7 +185,7 @@ public final class TestMachines {
     }
 
     /** What everything that was started has said last; for the report of a failure. */
-    String outputs() {
+    public String outputs() {
         StringBuilder all = new StringBuilder();
         started.forEach((label, running) -> {
             String output = running.output();
@@ -196,7 +196,7 @@ public final class TestMachines {
     }
 
     /** Waits until a node that was started can do its work, whatever one that was killed left. */
-    static RunningProcess ready(LabHost host, RunningProcess node) {
+    public static RunningProcess ready(LabHost host, RunningProcess node) {
         // A node that was just killed still has its file and its process id, but no command line.
         String runs = "pid=$(cat /var/lib/covey/run/ready) && grep -qa . /proc/$pid/cmdline";
         VpnTestCluster.until(host.name() + " is ready", () -> !node.alive() || host.exitOf(SHORT, runs) == 0);
@@ -219,7 +219,7 @@ public final class TestMachines {
     }
 
     /** The same behind a command prefix. */
-    RunningProcess startClass(LabHost host, String wrapper, Class<?> type, String arguments) {
+    public RunningProcess startClass(LabHost host, String wrapper, Class<?> type, String arguments) {
         String classes = Path.of(System.getProperty("covey.bench.classes", "target/test-classes"))
                 .toAbsolutePath()
                 .toString();
@@ -232,7 +232,7 @@ public final class TestMachines {
     }
 
     /** Starts a TLS 1.3 site that inbounds can wear the face of. */
-    RunningProcess startSite(LabHost host, int port) {
+    public RunningProcess startSite(LabHost host, int port) {
         String keys = "/root/site-" + port;
         host.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30"
                 + " -subj /CN=site.test -addext subjectAltName=DNS:site.test"
@@ -243,7 +243,7 @@ public final class TestMachines {
     }
 
     /** Starts the web server. */
-    RunningProcess startWeb(LabHost host) {
+    public RunningProcess startWeb(LabHost host) {
         return awaitOutput("serving", startClass(host, ByteServer.class, ""));
     }
 
@@ -253,7 +253,7 @@ public final class TestMachines {
     }
 
     /** Starts a real sshd that takes the given public key for root; returns nothing but readiness. */
-    RunningProcess startSshd(LabHost host, String publicKey) {
+    public RunningProcess startSshd(LabHost host, String publicKey) {
         host.run("mkdir -p /root/.ssh /etc/covey-test && chmod 700 /root/.ssh && ssh-keygen -q -t"
                 + " ed25519 -N '' -f /etc/covey-test/host_key && echo '"
                 + publicKey
@@ -268,7 +268,7 @@ public final class TestMachines {
     }
 
     /** Returns the server name without which a node's ports for other nodes refuse every handshake. */
-    static String serverName(LabHost node) {
+    public static String serverName(LabHost node) {
         return ServerNames.ofNode(Json.readTree(Json.utf8(node.run("cat /var/lib/covey/node.json")))
                 .path("nodeId")
                 .asString());

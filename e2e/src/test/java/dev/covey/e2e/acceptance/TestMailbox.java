@@ -11,10 +11,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The mailbox of an administrator, behind a real mail server on loopback of a host. */
-final class TestMailbox {
+public final class TestMailbox {
 
     /** Its address: a user that each Debian has. */
-    static final String ADDRESS = "mail@example.org";
+    public static final String ADDRESS = "mail@example.org";
 
     private static final Path SERVER = Path.of("/usr/sbin/smtpd");
     private static final Duration SHORT = Duration.ofSeconds(20);
@@ -27,7 +27,7 @@ final class TestMailbox {
     }
 
     /** Starts the server, where OpenSMTPD is installed. */
-    static Optional<TestMailbox> on(LabHost host) {
+    public static Optional<TestMailbox> on(LabHost host) {
         if (!Files.isExecutable(SERVER)) {
             return Optional.empty();
         }
@@ -47,7 +47,7 @@ final class TestMailbox {
     }
 
     /** Serves all letters as one text to the lab's other hosts, and returns its URL. */
-    String serve() {
+    public String serve() {
         String script = "http.createServer((_, out) => child_process.exec(`cat /srv/mail/new/*`,"
                 + " (_, letters) => out.end(letters))).listen(8025)";
         host.start("letters", "%s -e '%s'".formatted(TestMachines.program("node", "COVEY_NODE"), script));
@@ -55,7 +55,7 @@ final class TestMailbox {
     }
 
     /** The code in the letter about an operation; waits until it is there. */
-    String code(String operation) {
+    public String code(String operation) {
         until("the code of " + operation, () -> find(operation).isPresent());
         return find(operation).orElseThrow();
     }

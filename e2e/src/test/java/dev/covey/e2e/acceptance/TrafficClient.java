@@ -25,7 +25,7 @@ import jdk.net.ExtendedSocketOptions;
  */
 public final class TrafficClient {
     /** The addresses at which the cluster is reached, as DNS would give them. */
-    static final String BALANCERS = "/root/balancers";
+    public static final String BALANCERS = "/root/balancers";
 
     static final String WEB_SERVER = "11.77.0.21";
 

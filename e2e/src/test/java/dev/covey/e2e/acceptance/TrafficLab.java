@@ -35,7 +35,7 @@ public final class TrafficLab {
             done
             """;
 
-    final List<LabHost> workers;
+    public final List<LabHost> workers;
     public final LabHost client;
     private final LabHost internet;
     private final TestMachines machines;
@@ -133,7 +133,7 @@ public final class TrafficLab {
         SecretFile.write(client.path(TrafficClient.BALANCERS), address);
     }
 
-    void covey(String arguments) {
+    public void covey(String arguments) {
         machines.covey(master.get(), arguments);
     }
 
@@ -198,7 +198,7 @@ public final class TrafficLab {
     }
 
     /** Returns what helps to explain a failure. */
-    String logs() {
+    public String logs() {
         return workers.stream()
                         .map(worker ->
                                 worker.tried(SHORT, "tail -n 30 /var/log/units.log" + " /var/lib/covey/log/covey.log"))

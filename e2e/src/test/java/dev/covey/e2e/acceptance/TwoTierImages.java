@@ -8,7 +8,7 @@ import java.time.Duration;
  * Makes the images of {@code examples/two-tier} without a registry, from the Debian packages that its Containerfiles
  * install and that this machine has.
  */
-final class TwoTierImages {
+public final class TwoTierImages {
 
     /**
      * Starts /root/image, and defines {@code add}, which copies files and the libraries that they need. The shell is
@@ -48,7 +48,7 @@ final class TwoTierImages {
     private TwoTierImages() {}
 
     /** Writes /root/postgres.tar: the example's database with its client, which needs no password. */
-    static void postgres(LabHost host, Path example) {
+    public static void postgres(LabHost host, Path example) {
         String client = """
                 sed -i 's/--auth scram-sha-256/--auth trust/; s/^set -eu/&; DB_PASSWORD=unused/' app/start.sh
                 add /usr/lib/postgresql/15/bin/psql && tar -cf /root/postgres.tar .
@@ -57,7 +57,7 @@ final class TwoTierImages {
     }
 
     /** Writes /root/nginx.tar on a host that has nginx, with Debian's configuration. */
-    static void nginx(LabHost host) {
+    public static void nginx(LabHost host) {
         host.run(Duration.ofMinutes(3), BASE + """
                 add /usr/sbin/nginx /etc/nginx /var/www/html
                 grep ^www-data: /etc/passwd >>etc/passwd; grep ^www-data: /etc/group >>etc/group
@@ -66,7 +66,7 @@ final class TwoTierImages {
     }
 
     /** Writes {@code shop-db.tar}, {@code shop-1.tar} and {@code shop-2.tar}, which adds a column, into /root. */
-    static void make(LabHost host, Path example) {
+    public static void make(LabHost host, Path example) {
         String start = "example='%s'\n".formatted(example) + BASE;
         host.run(Duration.ofMinutes(3), start + DATABASE);
         host.run(Duration.ofMinutes(3), start + SHOP);

@@ -21,7 +21,7 @@ public final class UpgradeLab {
     /** An edit for hosts with systemd, whose unit hides a checkout under /tmp. */
     public static final String COPY_LIBRARIES = "cp -rL lib copy; rm -r lib; mv copy lib; ";
 
-    final ReleaseSigner signer;
+    public final ReleaseSigner signer;
     private final TestMachines machines;
     private final List<LabHost> hosts = new ArrayList<>();
 
@@ -54,7 +54,7 @@ public final class UpgradeLab {
     }
 
     /** Installs a package in the layout of the install script. */
-    void install(LabHost host, Path tarball) {
+    public void install(LabHost host, Path tarball) {
         host.run(BOUND, """
                 set -e; mkdir -p /opt/covey-first; cd /opt/covey-first
                 tar --strip-components 1 -xzf %s; touch .complete
@@ -69,12 +69,12 @@ public final class UpgradeLab {
         runDocumented(host, "install -D");
     }
 
-    void create(LabHost host) {
+    public void create(LabHost host) {
         hosts.add(host);
         run(host, "covey create lab --no-worker --service --node-name " + host.name());
     }
 
-    void join(LabHost host, String role) {
+    public void join(LabHost host, String role) {
         hosts.add(host);
         run(
                 host,
@@ -82,7 +82,7 @@ public final class UpgradeLab {
                         + machines.value(hosts.getFirst(), "join-info --role " + role));
     }
 
-    void awaitThreeVotes() {
+    public void awaitThreeVotes() {
         VpnTestCluster.until(
                 "three masters vote",
                 () -> TestMachines.asked(hosts.getFirst(), "masters")
@@ -91,7 +91,7 @@ public final class UpgradeLab {
                         == 3);
     }
 
-    LabHost active() {
+    public LabHost active() {
         String leader =
                 TestMachines.asked(hosts.getFirst(), "masters").path("leader").asString();
         String name = TestMachines.asked(hosts.getFirst(), "nodes/" + leader)
@@ -104,7 +104,7 @@ public final class UpgradeLab {
     }
 
     /** Waits until the nodes, in the order in which they joined, run these versions. */
-    void awaitVersions(String... versions) {
+    public void awaitVersions(String... versions) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
@@ -118,7 +118,7 @@ public final class UpgradeLab {
                 .asString();
     }
 
-    String run(LabHost host, String command) {
+    public String run(LabHost host, String command) {
         ShellRunner.Result result = attempt(host, command);
         assertThat(result.exit())
                 .as(() -> command + "\n" + result.output() + logs())
@@ -127,7 +127,7 @@ public final class UpgradeLab {
     }
 
     /** Runs a command that must fail, and returns its output. */
-    String refused(LabHost host, String command) {
+    public String refused(LabHost host, String command) {
         ShellRunner.Result result = attempt(host, command);
         assertThat(result.exit()).as(result.output()).isNotZero();
         return result.output();
@@ -143,7 +143,7 @@ public final class UpgradeLab {
     }
 
     /** Runs the first block of docs/upgrading.md that has the text, and checks what it shows. */
-    void runDocumented(LabHost host, String text) {
+    public void runDocumented(LabHost host, String text) {
         FencedCodeBlock block = FencedCodeBlock.of(Path.of("../docs/upgrading.md")).stream()
                 .filter(each -> String.join("\n", each.body()).contains(text))
                 .findFirst()

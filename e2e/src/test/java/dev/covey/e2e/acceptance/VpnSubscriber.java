@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
 
 /** A user's machine: an app that Covey's authors did not write, and a subscription link. */
-final class VpnSubscriber {
+public final class VpnSubscriber {
 
     private static final String GET =
             "curl -fs --connect-timeout 5 -m %d --socks5-hostname 127.0.0.1:2080 -o %s" + " http://%s/%s";
@@ -25,12 +25,12 @@ final class VpnSubscriber {
     private final String webServer;
 
     /** Fetches the link, once. Downloads come from the web server of {@link VpnTestCluster}. */
-    VpnSubscriber(LabHost host, String link) {
+    public VpnSubscriber(LabHost host, String link) {
         this(host, link, "11.77.0.21");
     }
 
     /** The same with another web server, given as the host of a URL. */
-    VpnSubscriber(LabHost host, String link, String webServer) {
+    public VpnSubscriber(LabHost host, String link, String webServer) {
         this.host = host;
         this.webServer = webServer;
         // The cluster's own authority is unknown to a user's machine.
@@ -45,17 +45,17 @@ final class VpnSubscriber {
     }
 
     /** Starts the app with what came, and nothing else. */
-    RunningProcess start(String app) {
+    public RunningProcess start(String app) {
         return host.start("app", app + " run -c /root/config.json");
     }
 
     /** The address of the worker that this user was given. */
-    String worker() {
+    public String worker() {
         return worker;
     }
 
     /** Downloads through the VPN; says whether all of it came, byte by byte what was expected. */
-    boolean downloads(long bytes) {
+    public boolean downloads(long bytes) {
         String file = newFile();
         int exit = host.exitOf(Duration.ofMinutes(1), GET.formatted(30, file, webServer, String.valueOf(bytes)));
         boolean complete = exit == 0 && intact(file, bytes);
@@ -64,7 +64,7 @@ final class VpnSubscriber {
     }
 
     /** A download that takes its time. */
-    final class Slow {
+    public final class Slow {
         private final String file = newFile();
         private final long bytes;
         private final RunningProcess curl;
@@ -75,7 +75,7 @@ final class VpnSubscriber {
         }
 
         /** How much has come. */
-        long soFar() {
+        public long soFar() {
             try {
                 Path written = host.written(file);
                 return Files.exists(written) ? Files.size(written) : 0;
@@ -85,23 +85,23 @@ final class VpnSubscriber {
         }
 
         /** Whether it goes on. */
-        boolean running() {
+        public boolean running() {
             return curl.alive() && soFar() < bytes;
         }
 
         /** Waits for its end; says whether all of it came as expected. */
-        boolean ends() {
+        public boolean ends() {
             return curl.await(Duration.ofMinutes(2)) == 0 && intact(file, bytes);
         }
 
         /** Ends it. */
-        void giveUp() {
+        public void giveUp() {
             curl.close();
         }
     }
 
     /** Begins a slow download. */
-    Slow begin(long bytes) {
+    public Slow begin(long bytes) {
         return new Slow(bytes);
     }
 

@@ -19,7 +19,7 @@ import org.awaitility.pollinterval.PollInterval;
 import tools.jackson.databind.JsonNode;
 
 /** Masters and workers on hosts of their own, and a web server that only the workers can reach. */
-final class VpnTestCluster {
+public final class VpnTestCluster {
 
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
@@ -29,7 +29,7 @@ final class VpnTestCluster {
             pause -> pause.compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(5).dividedBy(4) : pause,
             Duration.ofMillis(100));
 
-    static final String SITE = "10.77.0.20:443";
+    public static final String SITE = "10.77.0.20:443";
 
     private final TestMachines machines;
     private final Map<LabHost, RunningProcess> masters = new LinkedHashMap<>();
@@ -38,7 +38,7 @@ final class VpnTestCluster {
     private final LabHost web;
     private final List<LabHost> workers;
 
-    VpnTestCluster(TestMachines machines) {
+    public VpnTestCluster(TestMachines machines) {
         this.machines = machines;
         one = machines.host("one", 1);
         workers = List.of(machines.host("four", 4), machines.host("five", 5));
@@ -60,7 +60,7 @@ final class VpnTestCluster {
     }
 
     /** A host that is no part of the cluster and cannot reach the web server. */
-    LabHost outsider(String name, int number) {
+    public LabHost outsider(String name, int number) {
         LabHost host = machines.host(name, number);
         host.route("11.77.0.0/24 dev eth0");
         assertThat(host.exitOf(Duration.ofSeconds(9), "curl -m 1 http://11.77.0.21/1"))
@@ -69,7 +69,7 @@ final class VpnTestCluster {
     }
 
     /** What everything that was started has said last. */
-    String outputs() {
+    public String outputs() {
         StringBuilder all = new StringBuilder(machines.outputs());
         for (LabHost worker : workers) {
             all.append("==== ").append(worker.name()).append('\n');
@@ -79,11 +79,11 @@ final class VpnTestCluster {
     }
 
     /** Waits for something that will be so, and says how long that took. */
-    static void until(String what, Callable<Boolean> condition) {
+    public static void until(String what, Callable<Boolean> condition) {
         until(what, SOON, condition);
     }
 
-    static void until(String what, Duration bound, Callable<Boolean> condition) {
+    public static void until(String what, Duration bound, Callable<Boolean> condition) {
         long began = System.nanoTime();
         Awaitility.await(what)
                 .atMost(bound)
@@ -94,7 +94,7 @@ final class VpnTestCluster {
     }
 
     /** Makes it, on its first master. */
-    void up() {
+    public void up() {
         RunningProcess up = machines.startOptimized(one, "up", "up --masquerade " + SITE);
         masters.put(one, up);
         until("the cluster is up", () -> {
@@ -106,7 +106,7 @@ final class VpnTestCluster {
     }
 
     /** Brings in another master by a join string that works once. */
-    void join(String name, int number) {
+    public void join(String name, int number) {
         LabHost host = machines.host(name, number);
         String string = machines.value(one, "join-info --role master");
         RunningProcess joined = machines.start(host, "join", "join " + string);
@@ -118,7 +118,7 @@ final class VpnTestCluster {
         assertThat(machines.exit(site, "join " + string)).as("used twice").isEqualTo(5);
     }
 
-    void mastersVote(int count) {
+    public void mastersVote(int count) {
         until(
                 count + " vote",
                 () -> TestMachines.asked(one, "masters").at("/quorum/voters").asInt() == count);
@@ -129,7 +129,7 @@ final class VpnTestCluster {
     }
 
     /** Brings in both workers over SSH and has users go through them, and only them. */
-    void connectWorkers() {
+    public void connectWorkers() {
         one.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
         String key = one.run("cat /root/key.pub").strip();
         workers.forEach(worker -> connect(worker, key));
@@ -137,7 +137,7 @@ final class VpnTestCluster {
     }
 
     /** The same by a join string, which saves installing the program. */
-    void joinWorkers() {
+    public void joinWorkers() {
         String string = machines.value(one, "join-info --role worker --uses 2");
         List<RunningProcess> joining = workers.stream()
                 .map(worker -> machines.start(worker, "join", "join " + string + " --node-name " + worker.name()))
@@ -160,7 +160,7 @@ final class VpnTestCluster {
     }
 
     /** Returns the name of a worker's inbound as a shell word. Apps use the name as a tag. */
-    static String inbound(LabHost worker) {
+    public static String inbound(LabHost worker) {
         return ShellWords.quote("🇩🇪 \"Frankfurt\" | a/b?#%, " + worker.name());
     }
 
@@ -175,17 +175,17 @@ final class VpnTestCluster {
     }
 
     /** Runs a command on the active master. */
-    String covey(String arguments) {
+    public String covey(String arguments) {
         return machines.covey(active().orElseThrow(), arguments);
     }
 
     /** Its last line. */
-    String value(String arguments) {
+    public String value(String arguments) {
         return machines.value(active().orElseThrow(), arguments);
     }
 
     /** The master that says it is the active one. */
-    Optional<LabHost> active() {
+    public Optional<LabHost> active() {
         return masters.keySet().stream()
                 .filter(host -> process(host).alive())
                 .filter(host -> host.exitOf(
@@ -194,7 +194,7 @@ final class VpnTestCluster {
                 .findFirst();
     }
 
-    LabHost standby() {
+    public LabHost standby() {
         LabHost active = active().orElseThrow();
         return masters.keySet().stream()
                 .filter(host -> !host.equals(active))
@@ -203,7 +203,7 @@ final class VpnTestCluster {
     }
 
     /** Begins to write to a user's notes through all masters but one. */
-    RunningProcess writeThroughAllBut(LabHost excepted, String user) {
+    public RunningProcess writeThroughAllBut(LabHost excepted, String user) {
         String token = value("token create writer-%s --role admin".formatted(excepted.name()));
         StringBuilder arguments = new StringBuilder(user + " " + token);
         masters.keySet().stream()
@@ -217,30 +217,30 @@ final class VpnTestCluster {
     }
 
     /** Ends a master, and what it started, at once. */
-    void kill(LabHost master) {
+    public void kill(LabHost master) {
         process(master).signal("KILL");
     }
 
-    void killAllMasters() {
+    public void killAllMasters() {
         masters.values().forEach(running -> running.signal("KILL"));
     }
 
     /** Kills the node on a host that began as a master, and starts it again. */
-    void restart(LabHost host) {
+    public void restart(LabHost host) {
         kill(host);
         process(host).await(SOON);
         startMaster(host);
     }
 
-    TestMachines machines() {
+    public TestMachines machines() {
         return machines;
     }
 
-    LabHost site() {
+    public LabHost site() {
         return site;
     }
 
-    List<LabHost> workers() {
+    public List<LabHost> workers() {
         return workers;
     }
 
@@ -248,12 +248,12 @@ final class VpnTestCluster {
         masters.put(host, machines.start(host, "again", "server"));
     }
 
-    void startMasters() {
+    public void startMasters() {
         List.copyOf(masters.keySet()).forEach(this::startMaster);
         until("a master is active", () -> active().isPresent());
     }
 
-    LabHost worker(String address) {
+    public LabHost worker(String address) {
         return workers.stream()
                 .filter(w -> w.address().equals(address))
                 .findFirst()
@@ -261,7 +261,7 @@ final class VpnTestCluster {
     }
 
     /** What is counted for each user, bytes. */
-    Map<String, Long> counted() {
+    public Map<String, Long> counted() {
         Map<String, Long> counted = new LinkedHashMap<>();
         Json.readTree(Json.utf8(covey("user list -o json")))
                 .path("items")
@@ -271,12 +271,12 @@ final class VpnTestCluster {
     }
 
     /** Lets slow downloads come to their end, which they would not before. */
-    void release() {
+    public void release() {
         web.run(": < /dev/tcp/127.0.0.1/82");
     }
 
     /** What the web server exchanged with each address, bytes. */
-    Map<String, Long> exchanged() {
+    public Map<String, Long> exchanged() {
         Map<String, Long> counts = new LinkedHashMap<>();
         web.run("cat < /dev/tcp/127.0.0.1/81")
                 .lines()

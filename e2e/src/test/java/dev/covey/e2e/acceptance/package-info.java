@@ -1,6 +1,6 @@
 /**
- * The program as people use it, on machines of a lab: real sshd, real core, a real client that Covey's authors did not
- * write.
+ * The program as people use it, on the machines of a lab. This package has the shared fixtures; the packages below have
+ * the tests of each area.
  */
 @NullMarked
 package dev.covey.e2e.acceptance;

@@ -2,9 +2,9 @@ package dev.covey.e2e.bench;
 
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiTarget;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodePorts;
+import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.client.GrpcDialer;

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyDriver;
-import dev.covey.model.ClientPolicy;
+import dev.covey.model.elastic.ClientPolicy;
 import dev.covey.node.fixtures.FreePorts;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;

@@ -3,7 +3,7 @@ package dev.covey.e2e.bench;
 import dev.covey.master.guests.scheduler.CandidateNode;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.Scheduler;
-import dev.covey.model.InstanceSpec;
+import dev.covey.model.guests.InstanceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

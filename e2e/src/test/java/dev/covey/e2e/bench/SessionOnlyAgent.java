@@ -1,6 +1,6 @@
 package dev.covey.e2e.bench;
 
-import dev.covey.model.NodePorts;
+import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.json.Json;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.NodeIdentity;

@@ -1,8 +1,8 @@
 package dev.covey.e2e.hostile;
 
 import dev.covey.master.platform.version.FeatureLevel;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.node.bootstrap.NodeJoiner;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;

@@ -2,9 +2,11 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
-import dev.covey.model.BalancerDrain;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.BalancerDrain;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
 
@@ -52,14 +54,14 @@ public enum ElasticWorkload implements WorkloadKind {
     public Stream<String> namesOn(Resources resources, String node) {
         return switch (this) {
             case INSTANCE ->
-                resources.list(Type.WORKER_INSTANCE).stream()
+                resources.list(GuestKinds.WORKER_INSTANCE).stream()
                         .filter(instance -> instance.spec().owner().isPresent())
                         .filter(instance -> instance.status()
                                 .filter(status -> status.node().equals(node))
                                 .isPresent())
                         .map(Resource::name);
             case LOAD_BALANCER ->
-                resources.list(Type.LOAD_BALANCER).stream()
+                resources.list(ElasticKinds.LOAD_BALANCER).stream()
                         .map(Resource::spec)
                         .filter(balancer -> balancer.node().equals(node) && !balancer.isIn(BalancerDrain.Phase.STOPPED))
                         .map(balancer -> siteName(resources, balancer.cluster()));
@@ -74,9 +76,9 @@ public enum ElasticWorkload implements WorkloadKind {
     /** A load balancer is known by the elastic cluster or the single instance that it serves. */
     private static String siteName(Resources resources, String id) {
         return resources
-                .get(Type.CLUSTER, id)
+                .get(CoreKinds.CLUSTER, id)
                 .map(Resource::name)
-                .or(() -> resources.get(Type.INSTANCE, id).map(Resource::name))
+                .or(() -> resources.get(GuestKinds.INSTANCE, id).map(Resource::name))
                 .orElse(id);
     }
 }

@@ -1,17 +1,17 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.cluster.PackageSource;
 import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.membership.ServerProvisioner;
 import dev.covey.master.cluster.membership.connectivity.MemberProber;
-import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.cluster.status.PackageSource;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.TimeSeriesArchive;
-import dev.covey.master.vpn.SiteProbe;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.master.vpn.inbounds.SiteProbe;
 import dev.covey.master.vpn.uploads.ImportUploads;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.password.PasswordHasher;

@@ -2,8 +2,8 @@ package dev.covey.master.wiring;
 
 import dev.covey.master.platform.dispatch.MasterListBuilder;
 import dev.covey.model.Epoch;
-import dev.covey.model.NodeRole;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.runtime.control.CommittedPlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.LeadershipState;
@@ -76,7 +76,7 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
 
     private boolean hasOtherMasters() {
         return new Resources(store().view(), context.store().cache())
-                .list(Type.NODE).stream()
+                .list(CoreKinds.NODE).stream()
                         .filter(n -> !n.id().equals(context.self()))
                         .anyMatch(n -> !n.spec().roles().equals(Set.of(NodeRole.WORKER)));
     }

@@ -4,33 +4,34 @@ import dev.covey.master.cluster.certificates.ClusterTrust;
 import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
 import dev.covey.master.cluster.certificates.NodeCertificateSessions;
 import dev.covey.master.cluster.deletion.NodeDismissal;
-import dev.covey.master.cluster.exposure.SubscriptionAssigner;
 import dev.covey.master.cluster.files.ConfigRevisionSender;
 import dev.covey.master.cluster.firewall.FirewallAssigner;
 import dev.covey.master.cluster.membership.MemberAdmission;
 import dev.covey.master.cluster.membership.MemberSessions;
 import dev.covey.master.cluster.membership.NodeAddresses;
-import dev.covey.master.elastic.LoadBalancerAssignments;
-import dev.covey.master.elastic.MemberPortAssigner;
-import dev.covey.master.guests.instances.GuestEgressAssigner;
+import dev.covey.master.elastic.balancers.LoadBalancerAssignments;
+import dev.covey.master.elastic.balancers.MemberPortAssigner;
 import dev.covey.master.guests.instances.InstanceAssignments;
-import dev.covey.master.guests.instances.OwnDiskReports;
-import dev.covey.master.guests.instances.SegmentAssignments;
-import dev.covey.master.guests.instances.SingletonLeaseGranter;
+import dev.covey.master.guests.instances.status.OwnDiskReports;
+import dev.covey.master.guests.instances.status.SingletonLeaseGranter;
 import dev.covey.master.guests.migration.EvacuationBarrier;
 import dev.covey.master.guests.migration.MigrationWatcher;
+import dev.covey.master.guests.networks.GuestEgressAssigner;
+import dev.covey.master.guests.networks.SegmentAssignments;
 import dev.covey.master.guests.volumes.VolumeAssignments;
 import dev.covey.master.guests.volumes.VolumeCopyReports;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.DispatchFeatures;
-import dev.covey.master.vpn.ChainRefresher;
-import dev.covey.master.vpn.InboundAssignments;
-import dev.covey.master.vpn.OldLinkPlanner;
-import dev.covey.master.vpn.ProbeCoordinator;
+import dev.covey.master.vpn.assignments.UserAssigner;
+import dev.covey.master.vpn.assignments.UserCatalog;
 import dev.covey.master.vpn.devices.AddressArbiter;
-import dev.covey.master.vpn.users.UserAssigner;
-import dev.covey.master.vpn.users.UserCatalog;
-import dev.covey.model.Kind;
+import dev.covey.master.vpn.inbounds.ChainRefresher;
+import dev.covey.master.vpn.inbounds.InboundAssignments;
+import dev.covey.master.vpn.listeners.OldLinkPlanner;
+import dev.covey.master.vpn.listeners.SubscriptionAssigner;
+import dev.covey.master.vpn.probes.ProbeCoordinator;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.vpn.VpnKinds;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -50,7 +51,7 @@ public final class DispatchWiring {
         return new DispatchFeatures(users, ClusterTrust.ROW, MemberAdmission::new, context -> {
             NodeAddresses addresses = new NodeAddresses(
                     context,
-                    List.of(Kind.INBOUND, Kind.VOLUME),
+                    List.of(VpnKinds.INBOUND, GuestKinds.VOLUME),
                     (resources, node) -> new OldLinkPlanner(resources, node).publicPorts());
             // This is the order of the watches, of the messages after a welcome and of the rows in a commit.
             return List.of(

@@ -16,14 +16,14 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.PoolSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
@@ -116,7 +116,7 @@ final class ApplyCommandTest {
             seed.commit(new TransactionBuilder(fixture.store.view())
                     .put(ObservedNode.row(ApiFixture.NODE), Json.bytes(observed)));
             var ready = new NodeStatus(NodeStatus.State.READY, fixture.time.instant(), "", "1", List.of());
-            seed.status(Kind.NODE, ApiFixture.NODE, ready);
+            seed.status(CoreKinds.NODE, ApiFixture.NODE, ready);
             fixture.host = host;
             fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setExitCode(0));
             var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);
@@ -131,9 +131,9 @@ final class ApplyCommandTest {
         private Instant placeBlog() {
             var placed = new InstanceStatus(InstanceStatus.State.RUNNING, ApiFixture.NODE, "");
             new Resources(fixture.store.view())
-                    .named(Type.INSTANCE, "blog")
+                    .named(GuestKinds.INSTANCE, "blog")
                     .filter(blog -> blog.status().isEmpty())
-                    .ifPresent(blog -> seed.status(Kind.INSTANCE, blog.id(), placed));
+                    .ifPresent(blog -> seed.status(GuestKinds.INSTANCE, blog.id(), placed));
             return fixture.time.instant();
         }
 
@@ -457,13 +457,13 @@ final class ApplyCommandTest {
         // The fixture runs no jobs, so the pool's operation ends when the command starts to wait for it.
         InstantSource finishing = () -> {
             Resources resources = new Resources(cluster.fixture.store.view());
-            if (resources.list(Type.POOL).isEmpty()) {
+            if (resources.list(GuestKinds.POOL).isEmpty()) {
                 var done = new OperationStatus(OperationStatus.State.SUCCEEDED, 1, List.of(), List.of(), "");
                 cluster.seed
                         .create("fast", new PoolSpec(PoolSpec.Driver.DIRECTORY, "/srv/fast", List.of(ApiFixture.NODE)))
                         .status(
-                                Kind.OPERATION,
-                                resources.list(Type.OPERATION).getFirst().id(),
+                                CoreKinds.OPERATION,
+                                resources.list(CoreKinds.OPERATION).getFirst().id(),
                                 done);
             }
             return cluster.fixture.time.instant();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.capacity.StoreCapacity;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
@@ -104,7 +104,7 @@ final class CapacityTest {
 
     private TestApiClient.Answer promote(String node, long heapBytes) {
         seed.node(node, NodeRole.WORKER)
-                .status(Kind.NODE, node, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
+                .status(CoreKinds.NODE, node, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
         var capacity =
                 new ObservedNode.Capacity(1, 1, 1, false, false, false, "", Optional.empty(), Optional.of(heapBytes));
         commit(new ObservedNode("", List.of(), Optional.of(capacity)).put(node));

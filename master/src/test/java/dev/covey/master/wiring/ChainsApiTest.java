@@ -2,7 +2,7 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

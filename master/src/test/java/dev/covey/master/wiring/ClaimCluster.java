@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.platform.claims.HostUsage;
 import dev.covey.master.wiring.ApplyCommandTest.LocalCluster;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
@@ -36,7 +36,7 @@ final class ClaimCluster implements AutoCloseable {
     void addVpnWorker(String node) {
         local.seed
                 .node(node, NodeRole.WORKER)
-                .change(Type.NODE, node, spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
+                .change(CoreKinds.NODE, node, spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
     }
 
     /** Writes what master-1 has found on its machine. */
@@ -55,7 +55,7 @@ final class ClaimCluster implements AutoCloseable {
     /** Returns the id of an elastic cluster; empty if there is none. */
     String clusterId(String name) {
         return new Resources(local.fixture.store.view())
-                .named(Type.CLUSTER, name)
+                .named(CoreKinds.CLUSTER, name)
                 .map(Resource::id)
                 .orElse("");
     }

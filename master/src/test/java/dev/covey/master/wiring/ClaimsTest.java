@@ -3,8 +3,8 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.claims.HostUsage;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ClaimsTest {
         cluster.report(new HostUsage(
                 List.of(new HostUsage.Listener(22, "sshd")), List.of("10.20.0.0/24"), List.of("10.30.0.53"), Map.of()));
         cluster.local.seed.status(
-                Kind.INSTANCE,
+                GuestKinds.INSTANCE,
                 cluster.write(VM),
                 new InstanceStatus(InstanceStatus.State.RUNNING, ApiFixture.NODE, ""));
     }

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.model.Epoch;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.quorum.QuorumMembership;
@@ -256,7 +256,7 @@ class ControlPlaneTest {
 
     private NodeStatus.State state() {
         return new Resources(cluster.store("m1").view())
-                .require(Type.NODE, "w1")
+                .require(CoreKinds.NODE, "w1")
                 .status()
                 .map(NodeStatus::state)
                 .orElse(NodeStatus.State.JOINING);

@@ -3,20 +3,20 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.PoolSpec;
-import dev.covey.model.PublishedPort;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveReply;
 import dev.covey.wire.v1.NodeReply;
@@ -126,21 +126,21 @@ final class DataLossTest {
         cluster.instance("db", "w4", "'image': 'web', 'class': 'singleton', 'node': 'w4'");
         cluster.instance("off", "w4", "'image': 'web', 'class': 'singleton', 'running': false");
         String db = new Resources(cluster.local.fixture.store.view())
-                .find(Type.INSTANCE, "db")
+                .find(GuestKinds.INSTANCE, "db")
                 .id();
         cluster.seed
                 .change(
-                        Type.WORKER_INSTANCE,
+                        GuestKinds.WORKER_INSTANCE,
                         db,
                         spec -> spec.with(spec.options().withVolumes(List.of(new VolumeMount("stale", "/data")))))
-                .change(Type.VOLUME, "stale", spec -> spec.attachedTo(db))
-                .status(Kind.NODE, "w4", new NodeStatus(NodeStatus.State.LOST, cluster.now(), "", "1", List.of()));
+                .change(GuestKinds.VOLUME, "stale", spec -> spec.attachedTo(db))
+                .status(CoreKinds.NODE, "w4", new NodeStatus(NodeStatus.State.LOST, cluster.now(), "", "1", List.of()));
     }
 
     private void operation(String id, String type, Map<String, String> parameters, OperationStatus.State state) {
         cluster.seed
                 .create(id, OperationSpec.of(type, "data", "anna", parameters))
-                .status(Kind.OPERATION, id, new OperationStatus(state, 1, List.of(), List.of(), ""));
+                .status(CoreKinds.OPERATION, id, new OperationStatus(state, 1, List.of(), List.of(), ""));
     }
 
     @AfterEach
@@ -189,14 +189,14 @@ final class DataLossTest {
         cluster.write("POST /v1/clusters {'name': 'shop', 'image': 'web', 'flavor': 'small', 'port': 80}");
         cluster.write("POST volumes {'name': 'unused', 'bytes': 8388608}");
         Resources resources = new Resources(cluster.local.fixture.store.view());
-        var shop = resources.find(Type.CLUSTER, "shop");
+        var shop = resources.find(CoreKinds.CLUSTER, "shop");
         InstanceSpec member = resources
-                .find(Type.INSTANCE, "cache")
+                .find(GuestKinds.INSTANCE, "cache")
                 .spec()
                 .ownedBy(new InstanceSpec.MemberOwner(shop.id(), 1), new PublishedPort(30000, 80), "");
         cluster.seed
                 .create("member", member)
-                .status(Kind.INSTANCE, "member", new InstanceStatus(InstanceStatus.State.RUNNING, "w3", ""));
+                .status(GuestKinds.INSTANCE, "member", new InstanceStatus(InstanceStatus.State.RUNNING, "w3", ""));
         for (String request : List.of(
                 "PATCH instances/blog {'image': 'web', 'environment': {'A': 'b'}}",
                 "PATCH instances/vm {'image': ''}",

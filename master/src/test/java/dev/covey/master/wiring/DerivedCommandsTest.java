@@ -3,11 +3,11 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.elastic.openstack.CloudStub;
-import dev.covey.master.vpn.SiteProbe;
+import dev.covey.master.vpn.inbounds.SiteProbe;
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
 import dev.covey.master.wiring.ApplyCommandTest.LocalCluster;
-import dev.covey.model.NodeRole;
-import dev.covey.model.PoolSpec;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.guests.instances.NodeRequestSender;
+import dev.covey.master.platform.requests.NodeRequestSender;
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.server.NodeReplyListener;
 import dev.covey.wire.v1.NodeReply;

@@ -7,12 +7,12 @@ import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.forwarding.HttpsMasterForwarder;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.server.HttpLimits;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.HttpsTrustManager;
@@ -135,7 +135,7 @@ final class ForwardTest {
     private TestApiClient start() {
         int port = active.start(Optional.of(server()), HttpLimits.PUBLIC);
         TransactionBuilder builder = new TransactionBuilder(active.store.view());
-        var m1 = new Resources(active.store.view()).require(Type.NODE, "m1");
+        var m1 = new Resources(active.store.view()).require(CoreKinds.NODE, "m1");
         builder.update(m1, node(port, ResourceSeeder.pin("m1")));
         builder.create(
                 ResourceMeta.first("m2", "master-2", active.time.instant()),

@@ -6,13 +6,14 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
 import dev.covey.master.wiring.ApplyCommandTest.LocalCluster;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.ReportedState;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -39,7 +40,7 @@ final class GuestCluster implements AutoCloseable {
         var room = new ObservedNode.Capacity(
                 8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty(), Optional.empty());
         seed.node(node, NodeRole.WORKER)
-                .status(Kind.NODE, node, new NodeStatus(NodeStatus.State.READY, now(), "", "1", List.of()));
+                .status(CoreKinds.NODE, node, new NodeStatus(NodeStatus.State.READY, now(), "", "1", List.of()));
         put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(room)));
     }
 
@@ -68,7 +69,7 @@ final class GuestCluster implements AutoCloseable {
     /** Creates an instance with further fields, and shows it as running on a worker. */
     void instance(String name, String node, String fields) {
         String id = write("POST instances {'name': '%s', %s}".formatted(name, fields));
-        seed.status(Kind.INSTANCE, id, new InstanceStatus(InstanceStatus.State.RUNNING, node, ""));
+        seed.status(GuestKinds.INSTANCE, id, new InstanceStatus(InstanceStatus.State.RUNNING, node, ""));
     }
 
     /** Creates a volume with data and the snapshot "old"; {@code replica} is empty for none. */
@@ -84,7 +85,7 @@ final class GuestCluster implements AutoCloseable {
                                 .withReplication(replication)
                                 .withSnapshots(List.of(new VolumeSpec.VolumeSnapshot("s1", "old", now(), 1L << 30, 0))))
                 .status(
-                        Kind.VOLUME,
+                        GuestKinds.VOLUME,
                         name,
                         new VolumeStatus(state, "", 1, location, Optional.empty(), Optional.empty(), writesEnded));
         put(

@@ -3,10 +3,11 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.subscription.format.ShareLinks;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.net.URI;
@@ -94,9 +95,9 @@ final class HostileNamesTest {
         String inbound = create(SELF + "/inbounds", name, on).path("id").asString();
         create(USERS, name, ",\"routes\":[@],\"note\":\"%s\"".formatted("🦆".repeat(1000)));
         ResourceSeeder seed = new ResourceSeeder(fixture.store);
-        seed.status(Kind.INBOUND, inbound, new InboundStatus(InboundStatus.State.ACTIVE, "", 1));
+        seed.status(VpnKinds.INBOUND, inbound, new InboundStatus(InboundStatus.State.ACTIVE, "", 1));
         seed.status(
-                Kind.NODE,
+                CoreKinds.NODE,
                 ApiFixture.NODE,
                 new NodeStatus(NodeStatus.State.READY, fixture.time.instant(), "", "1", List.of()));
 

@@ -2,11 +2,10 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.vpn.SiteProbe;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.Type;
+import dev.covey.master.vpn.inbounds.SiteProbe;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Instant;
 import java.util.List;
@@ -323,7 +322,7 @@ final class ResourcesTest {
         String body = "{\"node\":\"w1\"}";
         assertThat(root.post(SELF + "/masters", body).code()).isEqualTo("node_not_ready");
 
-        seed.status(Kind.NODE, "w1", ready());
+        seed.status(CoreKinds.NODE, "w1", ready());
         JsonNode made = root.post(SELF + "/masters", body).json();
         assertThat(made.path("roles").toString()).isEqualTo("[\"master\",\"worker\"]");
         assertThat(root.post(SELF + "/masters", body).json().path("generation")).isEqualTo(made.path("generation"));
@@ -369,8 +368,8 @@ final class ResourcesTest {
         TestApiClient.Answer made = root.post(SELF + "/join-strings", "{\"role\":\"observer\"}");
         assertThat(made.json().path("roles").toString()).contains("master", "observer");
         ResourceSeeder seed = new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER);
-        seed.change(Type.NODE, "m2", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
-        seed.status(Kind.NODE, "m2", ready());
+        seed.change(CoreKinds.NODE, "m2", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
+        seed.status(CoreKinds.NODE, "m2", ready());
         fixture.quorum.standby("m2");
         assertThat(root.get(SELF + "/masters").json().path("items").toString()).contains("\"observer\":true");
         assertThat(root.post(SELF + "/masters", "{\"node\":\"m2\"}")
@@ -384,7 +383,7 @@ final class ResourcesTest {
     void aWitnessVotesAndIsNeverAMaster() {
         ResourceSeeder seed =
                 new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER).node("v1", NodeRole.WITNESS);
-        seed.status(Kind.NODE, "v1", ready());
+        seed.status(CoreKinds.NODE, "v1", ready());
         fixture.quorum.standby("m2").standby("v1");
         JsonNode masters = root.get(SELF + "/masters").json();
         assertThat(masters.at("/quorum/mayLose").asInt()).isEqualTo(1);

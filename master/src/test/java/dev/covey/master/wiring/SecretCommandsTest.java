@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
 import dev.covey.master.wiring.ApplyCommandTest.LocalCluster;
-import dev.covey.model.ElasticClusterSpec;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -74,7 +75,8 @@ final class SecretCommandsTest {
     }
 
     private ElasticSpec shop() {
-        return resources().find(Type.CLUSTER, "shop").spec().elastic().orElseThrow();
+        return ElasticSpec.of(resources().find(CoreKinds.CLUSTER, "shop").spec())
+                .orElseThrow();
     }
 
     private static List<String> values(InstanceSpec spec) {
@@ -84,7 +86,7 @@ final class SecretCommandsTest {
     }
 
     private List<String> values(String instance) {
-        return values(resources().find(Type.INSTANCE, instance).spec());
+        return values(resources().find(GuestKinds.INSTANCE, instance).spec());
     }
 
     @Test
@@ -100,7 +102,7 @@ final class SecretCommandsTest {
         assertThat(values("pg")).containsExactly("/run/secrets/db=hush-two", "POSTGRES_PASSWORD=hush-two");
         assertThat(values(shop().member())).containsExactly("DB_PASSWORD=hush-two");
         assertThat(shop().version()).isEqualTo(2);
-        assertThat(resources().list(Type.OPERATION)).hasSize(2);
+        assertThat(resources().list(CoreKinds.OPERATION)).hasSize(2);
 
         var before = cluster.fixture.rowRevisions();
         assertThat(covey(update)).contains("already has this value");
@@ -123,7 +125,7 @@ final class SecretCommandsTest {
         ElasticSpec proven = shop();
         covey("secret update db --from-file " + file("hush-two"));
         cluster.seed.commit(new TransactionBuilder(cluster.fixture.store.view())
-                .update(resources().find(Type.CLUSTER, "shop"), new ElasticClusterSpec(proven)));
+                .update(resources().find(CoreKinds.CLUSTER, "shop"), new ElasticClusterSpec(proven)));
 
         covey("cluster update shop --max 2");
         assertThat(values(shop().member())).containsExactly("DB_PASSWORD=hush-one");

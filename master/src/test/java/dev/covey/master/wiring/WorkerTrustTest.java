@@ -10,16 +10,17 @@ import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
 import dev.covey.master.wiring.ApplyCommandTest.LocalCluster;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.JoinStringStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.JoinStringStatus;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.files.ConfigProtocol;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.P256Key;
@@ -61,8 +62,11 @@ final class WorkerTrustTest {
         cluster = new LocalCluster(directory);
         cluster.seed
                 .node("w1", NodeRole.WORKER)
-                .change(Type.NODE, "w1", spec -> spec.withKeyPin(X509Fingerprint.ofKey(key.publicKey())))
-                .status(Kind.NODE, "w1", new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "1", List.of()));
+                .change(CoreKinds.NODE, "w1", spec -> spec.withKeyPin(X509Fingerprint.ofKey(key.publicKey())))
+                .status(
+                        CoreKinds.NODE,
+                        "w1",
+                        new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "1", List.of()));
         Files.writeString(directory.resolve("secret"), "correct horse");
     }
 
@@ -91,8 +95,8 @@ final class WorkerTrustTest {
     }
 
     private void place(String instance, String node) {
-        String id = resources().find(Type.INSTANCE, instance).id();
-        cluster.seed.status(Kind.INSTANCE, id, new InstanceStatus(InstanceStatus.State.RUNNING, node, ""));
+        String id = resources().find(GuestKinds.INSTANCE, instance).id();
+        cluster.seed.status(GuestKinds.INSTANCE, id, new InstanceStatus(InstanceStatus.State.RUNNING, node, ""));
     }
 
     /** Sends a request with the worker's certificate, and returns the status. */
@@ -134,7 +138,7 @@ final class WorkerTrustTest {
         covey("node update w1 --purposes instances,vpn");
 
         place("db", ApiFixture.NODE);
-        cluster.seed.delete(Type.VOLUME, "data");
+        cluster.seed.delete(GuestKinds.VOLUME, "data");
         covey("node update w1 --purposes vpn");
         assertThat(covey("node show w1")).containsPattern("Purposes +vpn\n");
     }
@@ -178,8 +182,8 @@ final class WorkerTrustTest {
         covey(add.formatted("a") + " --on w1");
         covey(add.formatted("b") + " --shared");
         assertThat(refused("node update w1 --purposes vpn")).contains("'a'").doesNotContain("'b'");
-        assertThat(resources().find(Type.REPOSITORY, "a").spec().node()).isEqualTo("w1");
-        assertThat(resources().find(Type.REPOSITORY, "b").spec().node()).isEmpty();
+        assertThat(resources().find(GuestKinds.REPOSITORY, "a").spec().node()).isEqualTo("w1");
+        assertThat(resources().find(GuestKinds.REPOSITORY, "b").spec().node()).isEmpty();
     }
 
     @Test
@@ -195,21 +199,21 @@ final class WorkerTrustTest {
                 .create(
                         "invitation",
                         JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "hash", Instant.MAX, 9, ""))
-                .status(Kind.JOIN_STRING, "invitation", JoinStringStatus.of(List.of("w1")));
+                .status(CoreKinds.JOIN_STRING, "invitation", JoinStringStatus.of(List.of("w1")));
 
         assertThat(refused("node remove w1 --yes")).contains("still has instances");
         assertThat(covey("node remove w1 --compromised --plan"))
                 .contains("that has stored it: 'one', 'own', 'two'.", "revokes the join string 'invitation'")
                 .doesNotContain("elsewhere", "wiki", "refused");
         covey("node remove w1 --compromised --yes --no-wait");
-        assertThat(resources().get(Type.NODE, "w1")).isEmpty();
-        assertThat(resources().list(Type.JOIN_STRING)).isEmpty();
-        assertThat(resources().list(Type.INBOUND)).isEmpty();
-        assertThat(resources().list(Type.OPERATION))
+        assertThat(resources().get(CoreKinds.NODE, "w1")).isEmpty();
+        assertThat(resources().list(CoreKinds.JOIN_STRING)).isEmpty();
+        assertThat(resources().list(VpnKinds.INBOUND)).isEmpty();
+        assertThat(resources().list(CoreKinds.OPERATION))
                 .singleElement()
                 .satisfies(operation ->
                         assertThat(operation.spec().parameters().get("manual")).contains("'one', 'own', 'two'"));
-        assertThat(resources().list(Type.SECRET))
+        assertThat(resources().list(GuestKinds.SECRET))
                 .hasSize(4)
                 .allMatch(secret -> secret.spec().version() == 1);
 

@@ -6,15 +6,16 @@ import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.LoadBalancerSpec;
-import dev.covey.model.PoolSpec;
-import dev.covey.model.PublishedPort;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,16 +62,16 @@ final class WorkloadPlansTest {
         cluster.write("POST flavors {'name': 'small', 'memoryBytes': 268435456}");
         cluster.write("POST /v1/clusters {'name': 'shop', 'image': 'web', 'flavor': 'small', 'port': 80}");
         Resources resources = new Resources(cluster.local.fixture.store.view());
-        var shop = resources.find(Type.CLUSTER, "shop");
-        var listener = shop.spec().elastic().orElseThrow().listener();
+        var shop = resources.find(CoreKinds.CLUSTER, "shop");
+        var listener = ElasticSpec.of(shop.spec()).orElseThrow().listener();
         InstanceSpec member = resources
-                .find(Type.INSTANCE, "cache")
+                .find(GuestKinds.INSTANCE, "cache")
                 .spec()
                 .ownedBy(new InstanceSpec.MemberOwner(shop.id(), 1), new PublishedPort(30000, 80), "");
         cluster.seed
                 .create("balancer", new LoadBalancerSpec(shop.id(), "w1", listener, List.of(), List.of(), ""))
                 .create("member", member)
-                .status(Kind.INSTANCE, "member", new InstanceStatus(InstanceStatus.State.RUNNING, "w1", ""));
+                .status(GuestKinds.INSTANCE, "member", new InstanceStatus(InstanceStatus.State.RUNNING, "w1", ""));
     }
 
     @AfterEach

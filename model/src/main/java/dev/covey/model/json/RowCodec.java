@@ -5,6 +5,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.catalog.KindCatalog;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class RowCodec {
     public static byte[] spec(ResourceMeta meta, ResourceSpec spec, Optional<byte[]> replaced) {
         byte[] row = Json.bytes(fields(meta, spec));
         return replaced.map(old -> {
-                    SpecRow<?> known = specRow(Kind.of(spec), old);
+                    SpecRow<?> known = specRow(KindCatalog.of(spec), old);
                     return keepUnknown(row, old, Json.bytes(fields(known.meta(), known.spec())));
                 })
                 .orElse(row);

@@ -3,13 +3,13 @@ package dev.covey.model.json;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.covey.model.CloudServerSpec;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ElasticClusterSpec;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.LinkedClusterSpec;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.guests.CloudServerSpec;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import tools.jackson.databind.module.SimpleModule;
 
 /** Names the variants of sealed specs. A row holds the name in its field {@code type}. */

@@ -2,8 +2,8 @@ package dev.covey.model.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.net.HostPort;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;

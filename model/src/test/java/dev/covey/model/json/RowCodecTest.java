@@ -3,18 +3,19 @@ package dev.covey.model.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.model.Kind;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.RouteSpec;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.vpn.RouteSpec;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.VpnKinds;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -48,7 +49,7 @@ final class RowCodecTest {
     void aRowReadsBackAsWhatWasWritten() {
         NodeStatus status = new NodeStatus(NodeStatus.State.READY, AT, "reports", "0.1", List.of("clock"));
         byte[] spec = RowCodec.spec(META, node(), Optional.empty());
-        var read = RowCodec.read(Kind.NODE, spec, 7, Optional.of(RowCodec.status(status, Optional.empty())));
+        var read = RowCodec.read(CoreKinds.NODE, spec, 7, Optional.of(RowCodec.status(status, Optional.empty())));
         assertThat(read.meta()).isEqualTo(META);
         assertThat(read.spec()).isEqualTo(node());
         assertThat(read.status()).contains(status);
@@ -67,9 +68,11 @@ final class RowCodecTest {
     @Test
     void anAbsentExpiryStaysAbsent() {
         byte[] row = RowCodec.spec(META, user(Optional.empty()), Optional.empty());
-        assertThat(RowCodec.read(Kind.USER, row, 1, Optional.empty()).spec()).isEqualTo(user(Optional.empty()));
+        assertThat(RowCodec.read(VpnKinds.USER, row, 1, Optional.empty()).spec())
+                .isEqualTo(user(Optional.empty()));
         byte[] dated = RowCodec.spec(META, user(Optional.of(AT)), Optional.empty());
-        assertThat(RowCodec.read(Kind.USER, dated, 1, Optional.empty()).spec()).isEqualTo(user(Optional.of(AT)));
+        assertThat(RowCodec.read(VpnKinds.USER, dated, 1, Optional.empty()).spec())
+                .isEqualTo(user(Optional.of(AT)));
     }
 
     @Test

@@ -2,13 +2,13 @@ package dev.covey.model.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;

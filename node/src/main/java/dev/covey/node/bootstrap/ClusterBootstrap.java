@@ -1,6 +1,6 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;

@@ -1,6 +1,6 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.model.NodePorts;
+import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.pki.join.DialProof;
 import dev.covey.runtime.net.ConnectionLimiter;
 import dev.covey.runtime.net.RateLimiter;

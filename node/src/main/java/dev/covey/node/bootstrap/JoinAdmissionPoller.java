@@ -1,9 +1,9 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.model.HostPort;
-import dev.covey.model.JoinRequest;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.JoinRequest;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

@@ -1,10 +1,10 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.model.HostLiterals;
-import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.join.AccessTicket;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.join.JoinString;

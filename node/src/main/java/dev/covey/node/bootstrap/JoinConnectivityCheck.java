@@ -1,12 +1,12 @@
 package dev.covey.node.bootstrap;
 
 import dev.covey.agent.platform.host.LocalAddresses;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ShellWords;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.net.HostPort;
 import dev.covey.node.bootstrap.ParallelCalls.Call;
 import dev.covey.node.preflight.AddressDetector;
 import dev.covey.pki.join.DialProof;

@@ -1,12 +1,12 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ShellWords;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;

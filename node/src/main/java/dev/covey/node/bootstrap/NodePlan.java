@@ -1,11 +1,11 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.model.HostLiterals;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.node.preflight.AddressDetector;
 import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.node.preflight.ProvidedCertificate;

@@ -1,7 +1,7 @@
 package dev.covey.node.command;
 
 import dev.covey.cli.command.GlobalOptions;
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.node.bootstrap.ClusterBootstrap;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;

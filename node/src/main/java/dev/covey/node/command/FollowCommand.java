@@ -1,8 +1,8 @@
 package dev.covey.node.command;
 
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.pki.join.JoinString;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;

@@ -4,9 +4,9 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.ReaddressCommand;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeRole;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.json.Json;
 import dev.covey.node.contact.PendingAddresses;
 import dev.covey.node.directory.DataDirectory;
@@ -95,7 +95,7 @@ final class OfflineReaddressCommand extends ReaddressCommand {
             String self = NodeRunner.requireNode(directory).nodeId();
             var contents = new StoppedMaster(directory, self).store().read(directory.store());
             return new Resources(new KeySpaceView(contents.keys()))
-                    .list(Type.NODE).stream()
+                    .list(CoreKinds.NODE).stream()
                             .map(each -> new KnownNode(
                                     each.id(),
                                     each.name(),

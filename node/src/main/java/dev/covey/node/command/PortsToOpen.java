@@ -1,6 +1,6 @@
 package dev.covey.node.command;
 
-import dev.covey.model.PanelUrl;
+import dev.covey.model.vpn.PanelUrl;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -1,8 +1,8 @@
 package dev.covey.node.contact;
 
 import dev.covey.agent.platform.host.LocalAddresses;
-import dev.covey.model.NodeLink;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.json.Json;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;

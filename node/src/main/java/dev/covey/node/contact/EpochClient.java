@@ -1,7 +1,7 @@
 package dev.covey.node.contact;
 
-import dev.covey.model.HostPort;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.join.AccessTicket;
 import dev.covey.pki.tls.MasterTrustManager;

@@ -1,9 +1,9 @@
 package dev.covey.node.contact;
 
-import dev.covey.model.HostPort;
-import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.net.HostPort;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.NodeIdentity;

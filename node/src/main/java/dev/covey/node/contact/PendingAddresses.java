@@ -1,7 +1,7 @@
 package dev.covey.node.contact;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.NodeLink;
+import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.json.Json;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;

@@ -1,9 +1,9 @@
 package dev.covey.node.demo;
 
 import dev.covey.agent.platform.host.NetworkNamespace;
-import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.runtime.ids.IdGenerator;

@@ -3,7 +3,7 @@ package dev.covey.node.demo;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.CliException;
-import dev.covey.model.NodePorts;
+import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.node.directory.DataDirectory;
 import java.nio.file.Path;
 import java.util.List;

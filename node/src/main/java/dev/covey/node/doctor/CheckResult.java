@@ -1,6 +1,6 @@
 package dev.covey.node.doctor;
 
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import java.util.Locale;
 
 /**

@@ -2,7 +2,7 @@ package dev.covey.node.doctor;
 
 import dev.covey.master.cluster.membership.connectivity.PortProbe;
 import dev.covey.master.cluster.membership.connectivity.ProbeRound;
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.contact.KnownMasters.Known;
 import dev.covey.node.directory.DataDirectory;

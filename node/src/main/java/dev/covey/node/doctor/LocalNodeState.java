@@ -2,7 +2,7 @@ package dev.covey.node.doctor;
 
 import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.host.LocalAddresses;
-import dev.covey.model.NodeLink;
+import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.health.NodeHealth;

@@ -1,6 +1,6 @@
 package dev.covey.node.doctor;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

@@ -1,8 +1,8 @@
 package dev.covey.node.health;
 
 import dev.covey.cli.client.UnixSocket;
-import dev.covey.model.HostAlert;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.net.Socket;

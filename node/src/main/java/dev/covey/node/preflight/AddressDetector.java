@@ -1,7 +1,7 @@
 package dev.covey.node.preflight;
 
-import dev.covey.model.HostLiterals;
-import dev.covey.model.NodeLink;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.net.HostLiterals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;

@@ -1,6 +1,6 @@
 package dev.covey.node.preflight;
 
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.HostLiterals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

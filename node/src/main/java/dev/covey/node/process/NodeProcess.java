@@ -2,9 +2,15 @@ package dev.covey.node.process;
 
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.master.cluster.deletion.DeletionRecord;
-import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.ClusterTombstone;
+import dev.covey.node.agent.AgentComponent;
+import dev.covey.node.context.CloseStack;
+import dev.covey.node.context.MasterLinks;
+import dev.covey.node.context.NodeContext;
+import dev.covey.node.context.NodeImageStore;
+import dev.covey.node.context.NodeKeyStore;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.directory.RetirementReason;

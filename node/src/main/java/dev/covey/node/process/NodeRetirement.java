@@ -9,6 +9,8 @@ import dev.covey.agent.guests.network.ServiceReconciler;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.model.Problem;
+import dev.covey.node.agent.DriverFactory;
+import dev.covey.node.agent.GuestEngines;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.directory.RetirementReason;

@@ -1,11 +1,21 @@
 package dev.covey.node.process;
 
-import dev.covey.model.HostAlert;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.HostAlert;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.node.agent.AgentComponent;
+import dev.covey.node.context.MasterLinks;
+import dev.covey.node.context.NodeContext;
+import dev.covey.node.context.NodeKeyStore;
 import dev.covey.node.directory.NodeFile;
+import dev.covey.node.master.MasterComponent;
+import dev.covey.node.member.EpochWatch;
+import dev.covey.node.member.MemberComponent;
+import dev.covey.node.member.StoreComponent;
 import dev.covey.node.preflight.PreflightChecks;
+import dev.covey.node.worker.WorkerCertificates;
+import dev.covey.node.worker.WorkerHttpsPort;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
 import java.nio.file.Path;
@@ -25,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * work goes on. A witness is and stays a member without being a master. {@link #onRoleAssigned},
  * {@link #needsMasterKeys} and what ends the database may come from any thread; all else is for one.
  */
-final class NodeRoleManager implements AutoCloseable {
+public final class NodeRoleManager implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRoleManager.class);
 
@@ -87,17 +97,17 @@ final class NodeRoleManager implements AutoCloseable {
     }
 
     /** Sets the listener for warnings, such as why this node cannot become a master. */
-    void onWarnings(Consumer<List<String>> listener) {
+    public void onWarnings(Consumer<List<String>> listener) {
         warningListener = listener;
     }
 
     /** Registers a listener for the alerts of this node's database. */
-    void onAlerts(Consumer<List<HostAlert>> listener) {
+    public void onAlerts(Consumer<List<HostAlert>> listener) {
         alertListener = listener;
     }
 
     /** Records the role that the active master assigned to this node. */
-    void onRoleAssigned(boolean master, boolean member) {
+    public void onRoleAssigned(boolean master, boolean member) {
         AssignedRole other = member ? AssignedRole.MEMBER_STILL : AssignedRole.WORKER;
         role = master ? AssignedRole.MASTER : other;
     }
@@ -108,7 +118,7 @@ final class NodeRoleManager implements AutoCloseable {
     }
 
     /** Returns true if this node should be a master, and has no keys or others than the active master. */
-    boolean needsMasterKeys() {
+    public boolean needsMasterKeys() {
         return shouldBeMaster()
                 && (!keyStore.holdsMasterKeys()
                         || store().filter(EtcdStore::areKeysOutdated).isPresent());
@@ -244,7 +254,7 @@ final class NodeRoleManager implements AutoCloseable {
     }
 
     /** The database, if this node holds it. */
-    Optional<EtcdStore> store() {
+    public Optional<EtcdStore> store() {
         return part.map(MemberComponent::store);
     }
 

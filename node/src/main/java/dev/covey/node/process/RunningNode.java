@@ -2,6 +2,7 @@ package dev.covey.node.process;
 
 import dev.covey.agent.guests.instances.HostShutdown;
 import dev.covey.agent.platform.session.PlannedDeparture;
+import dev.covey.node.agent.GuestComponent;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.NewEpoch;
 import dev.covey.master.platform.capacity.StoreCapacity;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
@@ -55,7 +55,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
         DirectoryLock lock = directory.beginCreation();
         try (lock) {
             Resource<NodeSpec, NodeStatus> old = resources(archive.state())
-                    .require(Type.NODE, archive.origin().node());
+                    .require(CoreKinds.NODE, archive.origin().node());
             NodeFile node = node(archive, old, plan);
             P256Key key = identity(archive, node);
             KeySpace state = state(archive, node, key.pin());
@@ -79,7 +79,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
     /** Returns the public address of the master that wrote the backup. */
     public static String formerAddress(BackupArchive archive) {
         return resources(archive.state())
-                .require(Type.NODE, archive.origin().node())
+                .require(CoreKinds.NODE, archive.origin().node())
                 .spec()
                 .publicAddress();
     }
@@ -90,7 +90,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
 
     /** Combines the old node's identity with this machine's addresses. */
     private static NodeFile node(BackupArchive archive, Resource<NodeSpec, NodeStatus> old, NodePlan plan) {
-        String cluster = resources(archive.state()).list(Type.OWN_CLUSTER).stream()
+        String cluster = resources(archive.state()).list(CoreKinds.OWN_CLUSTER).stream()
                 .findFirst()
                 .orElseThrow()
                 .name();
@@ -127,7 +127,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
         NewEpoch epoch = new NewEpoch(recovery, "backup.restore", "backup_restored", source, ids);
         KeySpace first = epoch.after(archive.state());
         Resources current = resources(first);
-        Resource<NodeSpec, NodeStatus> old = current.require(Type.NODE, node.nodeId());
+        Resource<NodeSpec, NodeStatus> old = current.require(CoreKinds.NODE, node.nodeId());
         NodeSpec was = old.spec();
         NodeSpec spec = new NodeSpec(
                         was.roles(),
@@ -146,7 +146,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
 
     /** Returns the unfinished operations, including the backup itself; their outcome is unknown. */
     private static List<? extends Resource<?, ?>> underWay(Resources resources) {
-        return resources.list(Type.OPERATION).stream()
+        return resources.list(CoreKinds.OPERATION).stream()
                 .filter(o -> o.status()
                         .map(OperationStatus::state)
                         .filter(s -> s.ended())

@@ -2,13 +2,13 @@ package dev.covey.node.recovery;
 
 import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.master.cluster.membership.DeleteNode;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
 import dev.covey.node.contact.EpochClient.MasterAddress;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ record RecoveryPeer(String id, String name, List<HostPort> endpoints, int inboun
 
     /** Returns the other masters and witnesses from the database. */
     static List<RecoveryPeer> of(Resources resources, String self) {
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .filter(node -> !node.id().equals(self) && isMember(node))
                 .map(node -> new RecoveryPeer(
                         node.id(),

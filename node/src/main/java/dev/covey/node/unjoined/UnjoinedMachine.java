@@ -1,7 +1,7 @@
 package dev.covey.node.unjoined;
 
-import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
+import dev.covey.model.net.HostPort;
 import dev.covey.node.bootstrap.NodeJoiner;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;

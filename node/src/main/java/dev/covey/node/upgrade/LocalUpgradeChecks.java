@@ -1,6 +1,6 @@
 package dev.covey.node.upgrade;
 
-import dev.covey.master.cluster.membership.VersionSkewPolicy;
+import dev.covey.master.cluster.membership.join.VersionSkewPolicy;
 import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;

@@ -1,9 +1,9 @@
 package dev.covey.node.witness;
 
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.preflight.PreflightChecks;

@@ -2,9 +2,9 @@ package dev.covey.node.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.node.bootstrap.ClusterBootstrap;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;

@@ -2,8 +2,8 @@ package dev.covey.node.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.model.Epoch;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
@@ -97,12 +98,12 @@ class BackupRestorerTest {
         assertThat(survivor.keys().list(DiskRows.KEYS)).isEmpty();
         NodeIdentity identity = new IdentityDirectory(directory.pki()).load().orElseThrow();
         NodeSpec spec = new Resources(new KeySpaceView(survivor.keys()))
-                .require(Type.NODE, "m3")
+                .require(CoreKinds.NODE, "m3")
                 .spec();
         assertThat(spec.keyPin())
                 .isEqualTo(identity.key().pin())
                 .isNotEqualTo(new Resources(new KeySpaceView(archive.state()))
-                        .require(Type.NODE, "m3")
+                        .require(CoreKinds.NODE, "m3")
                         .spec()
                         .keyPin());
         assertThat(spec.address()).isEqualTo("10.0.0.9");
@@ -128,12 +129,12 @@ class BackupRestorerTest {
                 .isNotEqualTo(StoreIncarnation.of(
                         RecoveryFixture.offline().read(again.store()).keys()));
         assertThat(view.revision()).isGreaterThan(1L << 40);
-        assertThat(resources.list(Type.NODE)).extracting(Resource::id).containsExactly("m3", "w1");
-        assertThat(resources.list(Type.INBOUND)).extracting(Resource::id).containsExactly("i-w1");
-        assertThat(resources.list(Type.USER)).hasSize(1);
-        assertThat(resources.list(Type.JOIN_STRING)).isEmpty();
-        assertThat(resources.list(Type.SESSION)).isEmpty();
-        assertThat(resources.list(Type.EVENT).getLast().spec().text())
+        assertThat(resources.list(CoreKinds.NODE)).extracting(Resource::id).containsExactly("m3", "w1");
+        assertThat(resources.list(VpnKinds.INBOUND)).extracting(Resource::id).containsExactly("i-w1");
+        assertThat(resources.list(VpnKinds.USER)).hasSize(1);
+        assertThat(resources.list(CoreKinds.JOIN_STRING)).isEmpty();
+        assertThat(resources.list(CoreKinds.SESSION)).isEmpty();
+        assertThat(resources.list(CoreKinds.EVENT).getLast().spec().text())
                 .contains(
                         "Epoch "
                                 + Epoch.name(view.incarnation())

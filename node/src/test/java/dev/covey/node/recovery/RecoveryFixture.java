@@ -1,10 +1,10 @@
 package dev.covey.node.recovery;
 
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
-import dev.covey.model.SessionSpec;
+import dev.covey.model.cluster.access.SessionSpec;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.node.contact.EpochClient.EpochReply;
 import dev.covey.node.contact.ReplicaPosition;
 import dev.covey.node.directory.DataDirectory;

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.model.Epoch;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.DiskRows;
@@ -75,14 +76,14 @@ class StoreSwitchoverTest {
     void lostMastersTheirInboundsJoinStringsAndSessionsAreRemoved() {
         Path _ = recover();
         Resources resources = new Resources(new KeySpaceView(now().keys()));
-        assertThat(resources.list(Type.NODE)).extracting(Resource::id).containsExactly("m3", "w1");
-        assertThat(resources.list(Type.INBOUND)).extracting(Resource::id).containsExactly("i-w1");
-        assertThat(resources.list(Type.JOIN_STRING)).isEmpty();
-        assertThat(resources.list(Type.SESSION)).isEmpty();
-        assertThat(resources.list(Type.USER)).hasSize(1);
-        assertThat(resources.named(Type.NODE, "m1")).isEmpty();
-        assertThat(resources.list(Type.EVENT).getLast().spec().reason()).isEqualTo("quorum_recovered");
-        assertThat(resources.list(Type.AUDIT).getLast().spec().actor()).isEqualTo("root@m3");
+        assertThat(resources.list(CoreKinds.NODE)).extracting(Resource::id).containsExactly("m3", "w1");
+        assertThat(resources.list(VpnKinds.INBOUND)).extracting(Resource::id).containsExactly("i-w1");
+        assertThat(resources.list(CoreKinds.JOIN_STRING)).isEmpty();
+        assertThat(resources.list(CoreKinds.SESSION)).isEmpty();
+        assertThat(resources.list(VpnKinds.USER)).hasSize(1);
+        assertThat(resources.named(CoreKinds.NODE, "m1")).isEmpty();
+        assertThat(resources.list(CoreKinds.EVENT).getLast().spec().reason()).isEqualTo("quorum_recovered");
+        assertThat(resources.list(CoreKinds.AUDIT).getLast().spec().actor()).isEqualTo("root@m3");
     }
 
     @Test

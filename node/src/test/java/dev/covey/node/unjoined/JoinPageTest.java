@@ -2,10 +2,10 @@ package dev.covey.node.unjoined;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.net.HostPort;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.fixtures.FreePorts;

@@ -10,12 +10,12 @@ import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.xray.XrayDriver;
 import dev.covey.agent.vpn.xray.XraySettings;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
-import dev.covey.model.DomainSpec;
-import dev.covey.model.InboundEndpoint;
-import dev.covey.model.InboundSettings;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundTls;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.cluster.StoredCertificate;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundTls;
 import dev.covey.pki.ca.PlaceholderCertificate;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.pki.x509.P256Key;
@@ -68,7 +68,7 @@ final class WaysFixture implements AutoCloseable {
 
     private final Path directory;
     private final Map<String, InboundConfig> configs = new TreeMap<>();
-    private final Map<String, DomainSpec.Certificate> certificates = new HashMap<>();
+    private final Map<String, StoredCertificate> certificates = new HashMap<>();
     private final RealityKeys keys = RealityKeys.generate(IdGenerator.secure()::secret);
     private final int sitePort = VpnApp.freePort();
 
@@ -140,7 +140,7 @@ final class WaysFixture implements AutoCloseable {
                 .setPrivateKey(reality ? keys.privateKey() : serverKey)
                 .setEgress(EgressItem.newBuilder().addAllowedNetworks(HOST));
         if (words.contains("tls")) {
-            DomainSpec.Certificate held = certificates.computeIfAbsent(words.getLast(), WaysFixture::selfSigned);
+            StoredCertificate held = certificates.computeIfAbsent(words.getLast(), WaysFixture::selfSigned);
             spec = spec.withTls(new InboundTls(Optional.empty(), Optional.of(held), true, "", ""));
             item.setCertificate(held.chain()).setPrivateKey(held.key().box());
         }
@@ -148,10 +148,10 @@ final class WaysFixture implements AutoCloseable {
         configs.put(id, InboundConfig.of(item.build()));
     }
 
-    private static DomainSpec.Certificate selfSigned(String name) {
+    private static StoredCertificate selfSigned(String name) {
         P256Key key = P256Key.generate();
         var certificate = PlaceholderCertificate.of(key, name, Instant.now().minusSeconds(60), Duration.ofDays(1));
-        return new DomainSpec.Certificate(PemCodec.text(List.of(certificate)), new SealedSecret(key.pem()));
+        return new StoredCertificate(PemCodec.text(List.of(certificate)), new SealedSecret(key.pem()));
     }
 
     /** Serves exactly these inbounds, as the reconciler would. */

@@ -10,7 +10,7 @@ import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.probe.InboundProber;
 import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
-import dev.covey.model.InboundEndpoint;
+import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.EndpointItems;

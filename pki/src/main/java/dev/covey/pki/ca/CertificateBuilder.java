@@ -1,6 +1,6 @@
 package dev.covey.pki.ca;
 
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;

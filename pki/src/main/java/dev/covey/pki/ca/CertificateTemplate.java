@@ -1,7 +1,7 @@
 package dev.covey.pki.ca;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.pki.x509.PeerName;
 import java.security.PublicKey;
 import java.time.Duration;

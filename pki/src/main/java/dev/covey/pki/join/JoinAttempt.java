@@ -1,11 +1,11 @@
 package dev.covey.pki.join;
 
-import dev.covey.model.CidrBlock;
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.JoinStringStatus;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.JoinStringStatus;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.net.CidrBlock;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Set;

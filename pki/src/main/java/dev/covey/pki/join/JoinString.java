@@ -1,8 +1,8 @@
 package dev.covey.pki.join;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.net.HostPort;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.covey.pki.tls;
 
-import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
+import dev.covey.model.net.HostPort;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;

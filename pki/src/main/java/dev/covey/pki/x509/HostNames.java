@@ -1,6 +1,6 @@
 package dev.covey.pki.x509;
 
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.HostLiterals;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;

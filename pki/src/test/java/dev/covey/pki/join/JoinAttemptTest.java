@@ -4,10 +4,10 @@ import static dev.covey.pki.TestTrust.NOW;
 import static dev.covey.pki.TestTrust.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.CidrBlock;
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.JoinStringStatus;
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.JoinStringStatus;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.pki.ProblemAssertions;
 import java.net.InetAddress;
 import java.util.List;

@@ -4,10 +4,10 @@ import static dev.covey.pki.TestTrust.NOW;
 import static dev.covey.pki.TestTrust.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.ProblemAssertions;
 import dev.covey.pki.Sha256Digests;
 import java.util.List;

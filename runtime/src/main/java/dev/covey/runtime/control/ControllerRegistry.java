@@ -1,7 +1,7 @@
 package dev.covey.runtime.control;
 
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.RowMutation;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ public final class ControllerRegistry {
     }
 
     private static boolean isNewEvent(RowMutation mutation) {
-        return mutation instanceof RowMutation.Put && mutation.key().startsWith(Key.specPrefix(Kind.EVENT));
+        return mutation instanceof RowMutation.Put && mutation.key().startsWith(Key.specPrefix(CoreKinds.EVENT));
     }
 
     private static boolean isNew(RowMutation mutation, ReconcilePlan plan) {

@@ -1,7 +1,7 @@
 package dev.covey.runtime.control;
 
-import dev.covey.model.EventSpec;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;

@@ -1,7 +1,7 @@
 package dev.covey.runtime.quorum;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import java.util.List;
 
 /**

@@ -1,12 +1,8 @@
 package dev.covey.runtime.resource;
 
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.DisplayNames;
-import dev.covey.model.ExposureSettings;
-import dev.covey.model.FailoverSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -14,6 +10,11 @@ import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.ExposureSettings;
+import dev.covey.model.cluster.FailoverSettings;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.store.StoreRow;
@@ -81,7 +82,7 @@ public final class Resources implements ResourceLookup {
 
     /** Returns the cluster that this store belongs to; empty during bootstrap. */
     public Optional<Resource<OwnClusterSpec, ClusterStatus>> ownCluster() {
-        return list(Type.OWN_CLUSTER).stream().findFirst();
+        return list(CoreKinds.OWN_CLUSTER).stream().findFirst();
     }
 
     /** Returns what the cluster shows to whom; the default until the cluster's row has arrived. */
@@ -141,5 +142,10 @@ public final class Resources implements ResourceLookup {
     /** Returns the cluster's settings for leases and planned absences. */
     public FailoverSettings failoverSettings() {
         return ownCluster().map(cluster -> cluster.spec().failoverSettings()).orElse(FailoverSettings.DEFAULT);
+    }
+
+    /** Returns a resource of any kind, if it exists. */
+    public Optional<? extends Resource<?, ?>> get(Key key) {
+        return get(key.kind().type(), key.id());
     }
 }

@@ -1,8 +1,6 @@
 package dev.covey.runtime.resource;
 
-import dev.covey.model.AuditSpec;
 import dev.covey.model.DisplayNames;
-import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -10,6 +8,9 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.AuditSpec;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.store.CommitCondition;
@@ -48,7 +49,7 @@ public final class TransactionBuilder {
 
     /** Creates a resource; its id and its name must be free. */
     public TransactionBuilder create(ResourceMeta meta, ResourceSpec spec) {
-        Kind kind = Kind.of(spec);
+        Kind kind = KindCatalog.of(spec);
         Key key = new Key(kind, meta.id());
         expectAbsent(key.specRow());
         put(key.specRow(), RowCodec.spec(meta, spec, Optional.empty()));

@@ -1,26 +1,28 @@
 package dev.covey.runtime.resource;
 
-import dev.covey.model.InboundHop;
-import dev.covey.model.InboundSettings;
-import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.MailSettings;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
-import dev.covey.model.RouteSpec;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.MailSettings;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.InboundHop;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.RouteSpec;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreTransaction;
@@ -73,7 +75,7 @@ public final class ResourceSeeder {
     public ResourceSeeder mail(String cluster, String... to) {
         MailSettings settings = new MailSettings(
                 "127.0.0.1", 25, MailSettings.Security.NONE, "", Optional.empty(), "covey@example.org", List.of(to));
-        return change(Type.OWN_CLUSTER, cluster, spec -> spec.with(Optional.of(settings)));
+        return change(CoreKinds.OWN_CLUSTER, cluster, spec -> spec.with(Optional.of(settings)));
     }
 
     /** A node on an address of its own. */
@@ -93,7 +95,7 @@ public final class ResourceSeeder {
 
     /** Other roles of a node. */
     public ResourceSeeder roles(String id, NodeRole... roles) {
-        return change(Type.NODE, id, spec -> spec.withRoles(Set.of(roles)));
+        return change(CoreKinds.NODE, id, spec -> spec.withRoles(Set.of(roles)));
     }
 
     /** A route. */
@@ -118,7 +120,7 @@ public final class ResourceSeeder {
                 .map(node -> new InboundHop(node, 8446, sealed("key on " + node), "h".repeat(43), "cd"))
                 .toList();
         return change(
-                Type.INBOUND,
+                VpnKinds.INBOUND,
                 inbound,
                 spec -> spec.withSettings(changed(spec.settings(), Map.of("hops", nodes)))
                         .withHops(hops));

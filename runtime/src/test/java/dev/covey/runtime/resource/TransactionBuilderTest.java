@@ -2,9 +2,8 @@ package dev.covey.runtime.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Kind;
-import dev.covey.model.RouteStatus;
-import dev.covey.model.Type;
+import dev.covey.model.vpn.RouteStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.runtime.store.memory.MemoryStore;
@@ -18,9 +17,9 @@ class TransactionBuilderTest {
         MemoryStore store = cluster.store("m1");
         ResourceSeeder seed = new ResourceSeeder(store).route("west");
         StoreView read = store.view();
-        seed.status(Kind.ROUTE, "west", new RouteStatus(0, 0));
+        seed.status(VpnKinds.ROUTE, "west", new RouteStatus(0, 0));
 
-        seed.commit(new TransactionBuilder(read).delete(new Resources(read).require(Type.ROUTE, "west")));
+        seed.commit(new TransactionBuilder(read).delete(new Resources(read).require(VpnKinds.ROUTE, "west")));
 
         assertThat(store.view().list("")).extracting(row -> row.key()).noneMatch(k -> k.endsWith("west"));
     }

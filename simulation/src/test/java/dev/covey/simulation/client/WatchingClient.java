@@ -1,8 +1,7 @@
 package dev.covey.simulation.client;
 
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
@@ -19,7 +18,7 @@ import java.util.TreeSet;
 /** A client that lists the users once and from then on goes by what a master's store tells it. For one thread. */
 public final class WatchingClient {
 
-    private static final String USERS = Key.specPrefix(Kind.USER);
+    private static final String USERS = Key.specPrefix(VpnKinds.USER);
 
     /** How long news take; they also come in the same order each time then. */
     private static final Duration HOP = Duration.ofMillis(1);
@@ -41,13 +40,13 @@ public final class WatchingClient {
 
     /** Whom it takes for a user now, by name. */
     public List<String> users() {
-        return users.stream().map(id -> names.of(Kind.USER, id)).sorted().toList();
+        return users.stream().map(id -> names.of(VpnKinds.USER, id)).sorted().toList();
     }
 
     private void list() {
         StoreView view = store.view();
         users.clear();
-        new Resources(view).list(Type.USER).forEach(user -> users.add(user.id()));
+        new Resources(view).list(VpnKinds.USER).forEach(user -> users.add(user.id()));
         trace.say("watcher", "lists " + users());
         var _ = store.watch(view.revision(), USERS, batch -> scheduler.after(HOP, "watcher", () -> take(batch)));
     }

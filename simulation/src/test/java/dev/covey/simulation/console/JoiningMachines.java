@@ -1,17 +1,17 @@
 package dev.covey.simulation.console;
 
-import dev.covey.master.cluster.membership.JoinCandidate;
-import dev.covey.master.cluster.membership.JoinNode;
-import dev.covey.master.cluster.membership.RequestJoinApproval;
+import dev.covey.master.cluster.membership.join.JoinCandidate;
+import dev.covey.master.cluster.membership.join.JoinNode;
+import dev.covey.master.cluster.membership.join.RequestJoinApproval;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
-import dev.covey.model.AccessRole;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.control.EffectExecutor;

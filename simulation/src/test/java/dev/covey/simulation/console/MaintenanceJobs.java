@@ -3,10 +3,10 @@ package dev.covey.simulation.console;
 import dev.covey.master.cluster.backups.ArchiveName;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.AcmeSettings;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.AcmeSettings;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
 import dev.covey.simulation.master.JobUnfinishedError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +31,7 @@ final class MaintenanceJobs {
 
     /** Writes 2,400 zero bytes under a backup's name. The destination must be an existing directory. */
     private static String backUp(JobContext context) {
-        var operation = context.resources().require(Type.OPERATION, context.operation());
+        var operation = context.resources().require(CoreKinds.OPERATION, context.operation());
         String cluster = context.resources().needOwnCluster().id();
         String name = ArchiveName.of(cluster, operation.meta().createdAt()).toString();
         try {

@@ -1,17 +1,17 @@
 package dev.covey.simulation.console;
 
-import dev.covey.master.cluster.PackageSource;
 import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.membership.ServerProvisioner;
+import dev.covey.master.cluster.status.PackageSource;
 import dev.covey.master.cluster.upgrade.ReleaseRepository;
-import dev.covey.master.guests.instances.NodeRequestBroker;
-import dev.covey.master.guests.instances.NodeRequestSender;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.auth.LocalRoot;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.master.platform.requests.NodeRequestSender;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.master.vpn.SiteProbe;
+import dev.covey.master.vpn.inbounds.SiteProbe;
 import dev.covey.master.wiring.ApiDependencies;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.model.Problem;

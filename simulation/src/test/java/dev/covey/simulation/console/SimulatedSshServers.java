@@ -1,18 +1,18 @@
 package dev.covey.simulation.console;
 
 import dev.covey.master.cluster.membership.ServerProvisioner;
-import dev.covey.master.cluster.membership.SshConnectHandler;
+import dev.covey.master.cluster.membership.join.SshConnectHandler;
 import dev.covey.master.cluster.membership.ssh.InstallStage;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.cluster.membership.ssh.SshCredentials;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.simulation.master.JobUnfinishedError;
 import java.util.EnumSet;
 import java.util.List;
@@ -81,7 +81,7 @@ final class SimulatedSshServers implements ServerProvisioner, OperationJob {
         if (isReady(context, node)) {
             return node;
         }
-        Optional<String> next = context.resources().require(Type.OPERATION, context.operation()).status().stream()
+        Optional<String> next = context.resources().require(CoreKinds.OPERATION, context.operation()).status().stream()
                 .flatMap(status -> status.stages().stream())
                 .filter(stage -> stage.startedAt().isEmpty())
                 .map(OperationStatus.Stage::name)
@@ -106,7 +106,7 @@ final class SimulatedSshServers implements ServerProvisioner, OperationJob {
 
     private static boolean isReady(JobContext context, String node) {
         return context.resources()
-                .get(Type.NODE, node)
+                .get(CoreKinds.NODE, node)
                 .flatMap(Resource::status)
                 .filter(status -> status.state() == NodeStatus.State.READY)
                 .isPresent();

@@ -1,12 +1,12 @@
 package dev.covey.simulation.master;
 
-import dev.covey.master.elastic.CreateElasticCluster;
+import dev.covey.master.elastic.clusters.CreateElasticCluster;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.trace.TraceNames;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public final class SimulatedJobs {
 
         @Override
         public String run(JobContext context) throws InterruptedException {
-            String who = "effect of " + names.of(Kind.OPERATION, context.operation());
+            String who = "effect of " + names.of(CoreKinds.OPERATION, context.operation());
             try {
                 for (String stage : STAGES) {
                     context.stage(stage);

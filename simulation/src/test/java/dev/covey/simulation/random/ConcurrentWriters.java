@@ -1,9 +1,9 @@
 package dev.covey.simulation.random;
 
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +103,7 @@ final class ConcurrentWriters {
 
     /** What was acknowledged is so. */
     List<String> breaches(Resources store) {
-        Resource<UserSpec, UserStatus> user = store.named(Type.USER, USER).orElseThrow();
+        Resource<UserSpec, UserStatus> user = store.named(VpnKinds.USER, USER).orElseThrow();
         return List.of(limit, enabled).stream()
                 .filter(field -> !field.holds(user.spec()))
                 .map(field -> "%s of %s is %s, but %s was acknowledged"

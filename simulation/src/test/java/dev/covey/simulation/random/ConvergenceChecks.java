@@ -2,15 +2,17 @@ package dev.covey.simulation.random;
 
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.SimulatedMachine;
@@ -58,7 +60,7 @@ final class ConvergenceChecks {
     /** Whether an instance is on its way to another worker. */
     static boolean isMigrating(ClusterSimulation simulation) {
         Resources store = SafetyInvariants.newest(simulation);
-        return store.list(Type.INSTANCE).stream()
+        return store.list(GuestKinds.INSTANCE).stream()
                 .anyMatch(instance ->
                         InstanceMigration.active(store.view(), instance.id()).isPresent());
     }
@@ -81,7 +83,7 @@ final class ConvergenceChecks {
                             .isPresent(),
                     machine.name() + " has no session");
             check(
-                    store.require(Type.NODE, machine.name())
+                    store.require(CoreKinds.NODE, machine.name())
                             .status()
                             .filter(status -> status.state() == NodeStatus.State.READY)
                             .isPresent(),
@@ -93,7 +95,7 @@ final class ConvergenceChecks {
     private void workers() {
         for (SimulatedMachine machine : simulation.machines()) {
             Map<String, Set<Long>> served = machine.core().admitted();
-            Map<String, Set<Long>> due = store.list(Type.INBOUND).stream()
+            Map<String, Set<Long>> due = store.list(VpnKinds.INBOUND).stream()
                     .filter(inbound -> inbound.spec().node().equals(machine.name()))
                     .collect(Collectors.toMap(Resource::id, this::users));
             check(served.equals(due), "%s serves %s, expected %s".formatted(machine.name(), served, due));
@@ -102,7 +104,7 @@ final class ConvergenceChecks {
 
     /** Each instance runs where the store says, and nowhere else. */
     private void instances(Predicate<Resource<InstanceSpec, InstanceStatus>> which) {
-        store.list(Type.INSTANCE).stream().filter(which).forEach(instance -> {
+        store.list(GuestKinds.INSTANCE).stream().filter(which).forEach(instance -> {
             Set<String> places = simulation.machines().stream()
                     .filter(m -> m.dock().running().contains(instance.id()))
                     .map(SimulatedMachine::name)
@@ -116,7 +118,7 @@ final class ConvergenceChecks {
     }
 
     private Set<Long> users(Resource<InboundSpec, InboundStatus> inbound) {
-        return store.list(Type.USER).stream()
+        return store.list(VpnKinds.USER).stream()
                 .filter(user -> may(user, inbound.spec().route()))
                 .map(user -> user.spec().number())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -134,7 +136,7 @@ final class ConvergenceChecks {
 
     /** Everybody is charged for what was carried, less what died with a core unread. */
     private void counters() {
-        for (Resource<UserSpec, UserStatus> user : store.list(Type.USER)) {
+        for (Resource<UserSpec, UserStatus> user : store.list(VpnKinds.USER)) {
             long number = user.spec().number();
             long counted = counted(store, number);
             long due = sum(simulation, SimulatedCore::carried, number) - sum(simulation, SimulatedCore::lost, number);

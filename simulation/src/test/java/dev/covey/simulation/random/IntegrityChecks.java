@@ -1,10 +1,12 @@
 package dev.covey.simulation.random;
 
-import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.RowCodec;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreRow;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +29,7 @@ final class IntegrityChecks {
     /** Looks; returns what does not hold. */
     static List<String> breaches(Resources store) {
         IntegrityChecks checks = new IntegrityChecks(store);
-        for (Kind kind : Kind.values()) {
+        for (Kind kind : KindCatalog.ALL) {
             checks.rows(kind);
         }
         checks.numbers();
@@ -63,15 +65,15 @@ final class IntegrityChecks {
 
     private void numbers() {
         Set<Long> numbers = new HashSet<>();
-        store.list(Type.USER)
+        store.list(VpnKinds.USER)
                 .forEach(user -> check(numbers.add(user.spec().number()), user.name() + " has the number of another"));
     }
 
     private void inbounds() {
         Set<String> places = new HashSet<>();
-        Set<String> nodes = Set.copyOf(store.view().ids(Kind.NODE));
-        Set<String> routes = Set.copyOf(store.view().ids(Kind.ROUTE));
-        store.list(Type.INBOUND).forEach(inbound -> {
+        Set<String> nodes = Set.copyOf(store.view().ids(CoreKinds.NODE));
+        Set<String> routes = Set.copyOf(store.view().ids(VpnKinds.ROUTE));
+        store.list(VpnKinds.INBOUND).forEach(inbound -> {
             InboundSpec spec = inbound.spec();
             String name = inbound.name();
             check(nodes.contains(spec.node()), name + " is on no node");

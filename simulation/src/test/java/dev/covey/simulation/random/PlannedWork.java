@@ -1,7 +1,7 @@
 package dev.covey.simulation.random;
 
-import dev.covey.model.Type;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.client.ScriptLine;
@@ -94,7 +94,7 @@ final class PlannedWork {
                 .matcher(volume().why())
                 .results()
                 .forEach(advice -> ask("volume recover %s from %s".formatted(VOLUME, advice.group(1))));
-        SafetyInvariants.newest(simulation).list(Type.INSTANCE).stream()
+        SafetyInvariants.newest(simulation).list(GuestKinds.INSTANCE).stream()
                 .flatMap(instance -> instance.status().stream())
                 .flatMap(status -> SUGGESTED_RECOVERY.matcher(status.why()).results())
                 .forEach(advice -> ask("instance recover %s from %s".formatted(advice.group(1), advice.group(2))));
@@ -114,7 +114,7 @@ final class PlannedWork {
 
     private VolumeStatus volume() {
         return SafetyInvariants.newest(simulation)
-                .require(Type.VOLUME, VOLUME)
+                .require(GuestKinds.VOLUME, VOLUME)
                 .status()
                 .orElseThrow();
     }

@@ -1,11 +1,11 @@
 package dev.covey.simulation.random;
 
-import dev.covey.model.InboundSettings;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InstanceClass;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.SimulatedMachine;
@@ -162,7 +162,7 @@ final class RandomStory {
 
     /** Somebody moves some bytes, where that somebody is let in. */
     private void traffic() {
-        List<Long> numbers = SafetyInvariants.newest(simulation).list(Type.USER).stream()
+        List<Long> numbers = SafetyInvariants.newest(simulation).list(VpnKinds.USER).stream()
                 .map(Resource::spec)
                 .map(spec -> spec.number())
                 .sorted()

@@ -2,9 +2,10 @@ package dev.covey.simulation.random;
 
 import dev.covey.master.guests.migration.MigrationSteps;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.SimulatedMachine;
@@ -63,16 +64,16 @@ final class SafetyInvariants {
     /** What was acknowledged is there, and what was refused is not. */
     private void promises(Resources newest) {
         for (RandomWorkload.Person person : workload.people()) {
-            boolean there = newest.named(Type.USER, person.name()).isPresent();
+            boolean there = newest.named(VpnKinds.USER, person.name()).isPresent();
             check(there || !person.isMade() || person.mayBeGone(), person.name() + " is lost");
             check(!there || !person.isGone(), person.name() + " is back from the dead");
             check(!there || !person.isNever(), person.name() + " was refused and is there");
         }
         for (String route : workload.routes()) {
-            check(newest.named(Type.ROUTE, route).isPresent(), "route " + route + " is lost");
+            check(newest.named(VpnKinds.ROUTE, route).isPresent(), "route " + route + " is lost");
         }
         Set<String> subjects = new HashSet<>();
-        newest.list(Type.OPERATION).stream()
+        newest.list(CoreKinds.OPERATION).stream()
                 .filter(operation -> !operation.spec().type().equals(MigrationSteps.TYPE))
                 .forEach(operation -> check(
                         subjects.add(operation.spec().subject()),
@@ -81,7 +82,7 @@ final class SafetyInvariants {
 
     /** Nobody is charged for more than was carried. */
     private void counters(Resources newest) {
-        for (Resource<UserSpec, UserStatus> user : newest.list(Type.USER)) {
+        for (Resource<UserSpec, UserStatus> user : newest.list(VpnKinds.USER)) {
             long number = user.spec().number();
             long counted = ConvergenceChecks.counted(newest, number);
             long carried = ConvergenceChecks.sum(simulation, SimulatedCore::carried, number);
@@ -93,7 +94,7 @@ final class SafetyInvariants {
     private void workers(Resources newest) {
         Map<Long, RandomWorkload.Person> untouched = new HashMap<>();
         for (RandomWorkload.Person person : workload.people()) {
-            newest.named(Type.USER, person.name())
+            newest.named(VpnKinds.USER, person.name())
                     .filter(user -> person.isUntouched())
                     .ifPresent(user -> untouched.put(user.spec().number(), person));
         }

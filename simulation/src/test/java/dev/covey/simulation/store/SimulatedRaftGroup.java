@@ -1,10 +1,9 @@
 package dev.covey.simulation.store;
 
-import dev.covey.model.HostPort;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodePorts;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.quorum.VotingRole;
 import dev.covey.runtime.resource.ResourceCache;
@@ -167,7 +166,7 @@ public final class SimulatedRaftGroup {
         String newest = Collections.max(votingRoles.keySet(), Comparator.comparingLong(this::position));
         int port = NodePorts.at(NodePorts.DEFAULT_BASE).raft();
         return new Resources(cluster.store(newest).view(), cache)
-                .get(Type.NODE, member)
+                .get(CoreKinds.NODE, member)
                 .map(node -> node.spec().peerAddresses())
                 .orElse(List.of(new HostPort(member + ".example", port)));
     }
@@ -242,7 +241,7 @@ public final class SimulatedRaftGroup {
             Store store = cluster.store(member);
             store.watch(
                     store.view().revision(),
-                    Key.specPrefix(Kind.NODE),
+                    Key.specPrefix(CoreKinds.NODE),
                     _ -> scheduler.after(NEWS, "masters", this::review));
         }
     }

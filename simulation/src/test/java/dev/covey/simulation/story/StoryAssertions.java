@@ -2,6 +2,9 @@ package dev.covey.simulation.story;
 
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.client.ScriptLine;
@@ -29,17 +32,17 @@ final class StoryAssertions {
     private static final Pattern LOST = Pattern.compile(" node (\\S+): .*→ Lost");
     private static final Map<String, Type<?, ?>> TYPES = Map.of(
             "cluster",
-            Type.CLUSTER,
+            CoreKinds.CLUSTER,
             "node",
-            Type.NODE,
+            CoreKinds.NODE,
             "inbound",
-            Type.INBOUND,
+            VpnKinds.INBOUND,
             "instance",
-            Type.INSTANCE,
+            GuestKinds.INSTANCE,
             "volume",
-            Type.VOLUME,
+            GuestKinds.VOLUME,
             "user",
-            Type.USER);
+            VpnKinds.USER);
 
     private final ClusterSimulation simulation;
     private final StoryRequests requests;
@@ -72,8 +75,8 @@ final class StoryAssertions {
 
     private String answer(ScriptLine question) {
         return switch (question.verb()) {
-            case "nodes" -> all(resources().list(Type.NODE).stream().map(Resource::name));
-            case "users" -> all(resources().list(Type.USER).stream().map(Resource::name));
+            case "nodes" -> all(resources().list(CoreKinds.NODE).stream().map(Resource::name));
+            case "users" -> all(resources().list(VpnKinds.USER).stream().map(Resource::name));
             case "voters" -> all(simulation.group().voters().stream());
             case "served" -> served(question.at(2));
             case "watched" -> all(requests.watched().stream());

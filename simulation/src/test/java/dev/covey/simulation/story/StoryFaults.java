@@ -5,7 +5,7 @@ import dev.covey.agent.platform.desired.DesiredStateLog;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Epoch;
-import dev.covey.model.Kind;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.simulation.ClusterSimulation;
@@ -163,7 +163,7 @@ public final class StoryFaults {
                 .map(inbound -> "moves "
                         + bytes
                         + " bytes through "
-                        + simulation.names().of(Kind.INBOUND, inbound))
+                        + simulation.names().of(VpnKinds.INBOUND, inbound))
                 .orElse("is not let in");
         simulation.chronicle().say("user " + user, result + " at " + where);
     }

@@ -3,10 +3,10 @@ package dev.covey.simulation.story;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.client.ScriptLine;
 import dev.covey.simulation.client.SimulatedClient;
@@ -107,7 +107,7 @@ final class StoryRequests {
         String master = line.after("at").orElseThrow();
         ReadResult readResult =
                 simulation.machine(master).master().orElseThrow().read();
-        Resource<UserSpec, UserStatus> user = readResult.resources().find(Type.USER, line.at(1));
+        Resource<UserSpec, UserStatus> user = readResult.resources().find(VpnKinds.USER, line.at(1));
         long used = UsageCounter.of(readResult.resources().view(), user.spec().number())
                 .used(user.spec().usedOffsetBytes());
         String age = readResult.staleSeconds().isPresent()

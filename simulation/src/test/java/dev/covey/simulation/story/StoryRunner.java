@@ -1,10 +1,10 @@
 package dev.covey.simulation.story;
 
-import dev.covey.model.InboundSettings;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InstanceClass;
+import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.InboundSpec;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.client.ScriptLine;

@@ -2,31 +2,33 @@ package dev.covey.simulation.trace;
 
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.model.BalancerDrain;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.EventSpec;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.LoadBalancerSpec;
-import dev.covey.model.NoStatus;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
-import dev.covey.model.RouteStatus;
-import dev.covey.model.SplitListStatus;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.JoinStringStatus;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.BalancerDrain;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.RouteStatus;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ import java.util.stream.Collectors;
 /** Says what a change of a row means. For one thread. */
 public final class RowLines {
 
-    private static final Set<Kind> SILENT = Set.of(Kind.AUDIT, Kind.SESSION);
+    private static final Set<Kind> SILENT = Set.of(CoreKinds.AUDIT, CoreKinds.SESSION);
 
     private final SimulationTrace trace;
     private final TraceNames names;
@@ -70,7 +72,7 @@ public final class RowLines {
         if (!row.startsWith(part) || parts.length < 3) {
             return Optional.empty();
         }
-        for (Kind kind : Kind.values()) {
+        for (Kind kind : KindCatalog.ALL) {
             if (kind.word().equals(parts[1]) && !SILENT.contains(kind)) {
                 return Optional.of(new Key(kind, parts[2]));
             }
@@ -95,7 +97,7 @@ public final class RowLines {
 
     private void specChanged(Key key, RowChange change) {
         if (change.row().isEmpty()) {
-            if (key.kind() != Kind.EVENT) {
+            if (key.kind() != CoreKinds.EVENT) {
                 trace.say(who(key), "deleted");
             }
             return;
@@ -113,13 +115,13 @@ public final class RowLines {
         }
         if (now.spec() instanceof LoadBalancerSpec balancer) {
             trace.say(
-                    who(key) + " on " + names.of(Kind.NODE, balancer.node()),
+                    who(key) + " on " + names.of(CoreKinds.NODE, balancer.node()),
                     balancer.drain().map(BalancerDrain::describe).orElseGet(() -> leads(balancer)));
             return;
         }
-        if (now.spec() instanceof ClusterSpec cluster && cluster.elastic().isPresent()) {
-            InstanceSpec member = cluster.elastic().get().member();
-            trace.say(who(key), "is to be of " + names.of(Kind.IMAGE, member.image()));
+        if (now.spec() instanceof ClusterSpec cluster && ElasticSpec.of(cluster).isPresent()) {
+            InstanceSpec member = ElasticSpec.of(cluster).get().member();
+            trace.say(who(key), "is to be of " + names.of(GuestKinds.IMAGE, member.image()));
             return;
         }
         Resource<ResourceSpec, ResourceStatus> before = spec(key, previous.get());
@@ -132,7 +134,8 @@ public final class RowLines {
 
     private String leads(LoadBalancerSpec balancer) {
         return balancer.members().stream()
-                .map(member -> names.of(Kind.INSTANCE, member.instance()) + (member.leaving() ? " (leaving)" : ""))
+                .map(member ->
+                        names.of(GuestKinds.INSTANCE, member.instance()) + (member.leaving() ? " (leaving)" : ""))
                 .sorted()
                 .collect(Collectors.joining(", ", "leads to ", ""));
     }
@@ -147,7 +150,7 @@ public final class RowLines {
             case NodeStatus s -> node(key, before.map(NodeStatus.class::cast), s);
             case ClusterStatus s -> cluster(key, before.map(ClusterStatus.class::cast), s);
             case InboundStatus s -> inbound(key, before.map(InboundStatus.class::cast), s);
-            case SplitListStatus _ -> {}
+
             case RouteStatus s -> trace.say(who(key), s.live() + " of " + s.inbounds() + " inbounds live");
             case UserStatus s ->
                 moved(
@@ -160,7 +163,7 @@ public final class RowLines {
                 trace.say(who(key), "used by " + s.usedBy().size() + " machines");
             case InstanceStatus s -> instance(key, before.map(InstanceStatus.class::cast), s);
             case VolumeStatus s -> moved(key, before.map(b -> ((VolumeStatus) b).state()), s.state(), s.why());
-            case NoStatus _ -> {}
+            default -> {}
         }
     }
 
@@ -184,7 +187,7 @@ public final class RowLines {
 
     private void instance(Key key, Optional<InstanceStatus> before, InstanceStatus now) {
         if (!now.node().equals(before.map(InstanceStatus::node).orElse(""))) {
-            trace.say(who(key), "is given to " + names.of(Kind.NODE, now.node()));
+            trace.say(who(key), "is given to " + names.of(CoreKinds.NODE, now.node()));
         }
         moved(key, before.map(InstanceStatus::state), now.state(), now.why());
     }
@@ -236,7 +239,7 @@ public final class RowLines {
 
     private void marked(RowChange change) {
         String node = change.key().substring(UsageMark.PREFIX.length());
-        String who = "node " + names.of(Kind.NODE, node);
+        String who = "node " + names.of(CoreKinds.NODE, node);
         change.row()
                 .map(UsageMark::read)
                 .ifPresent(mark -> trace.say(

@@ -3,7 +3,7 @@ package dev.covey.simulation.worker;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.watchdog.SingletonWatchdog;
-import dev.covey.model.Kind;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.simulation.time.NodeClock;
 import dev.covey.simulation.time.VirtualTimeScheduler;
@@ -122,7 +122,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     private void put(String instance, boolean runs, String what) {
         if (runs != Boolean.TRUE.equals(containers.put(instance, runs))) {
-            String name = names.of(Kind.INSTANCE, instance);
+            String name = names.of(GuestKinds.INSTANCE, instance);
             trace.say("machine " + machine, what + " " + name);
             tracker.now(machine, instance, runs);
             if (!runs) {
@@ -262,7 +262,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     public void remove(String instance) {
         put(instance, false, "stops");
         containers.remove(instance);
-        trace.say("machine " + machine, "deletes " + names.of(Kind.INSTANCE, instance));
+        trace.say("machine " + machine, "deletes " + names.of(GuestKinds.INSTANCE, instance));
     }
 
     @Override

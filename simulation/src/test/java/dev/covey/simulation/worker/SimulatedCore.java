@@ -6,7 +6,7 @@ import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
-import dev.covey.model.Kind;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.trace.TraceNames;
 import java.util.Collection;
@@ -57,7 +57,7 @@ public final class SimulatedCore implements VpnDriver {
     }
 
     private String in(String inbound) {
-        return names.of(Kind.INBOUND, inbound);
+        return names.of(VpnKinds.INBOUND, inbound);
     }
 
     private String people(Collection<Long> numbers) {

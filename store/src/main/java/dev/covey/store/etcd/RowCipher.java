@@ -1,7 +1,7 @@
 package dev.covey.store.etcd;
 
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.seal.GcmCipherPool;
 import dev.covey.pki.seal.SealKeys;
@@ -41,7 +41,7 @@ public final class RowCipher {
 
     /** The nodes with their addresses and public keys, the active master, and the epoch. */
     private static final List<Bytes> FOR_WITNESSES = Stream.of(
-                    Key.specPrefix(Kind.NODE), Key.statusPrefix(Kind.NODE), "k/", "~claim", "t/incarnation")
+                    Key.specPrefix(CoreKinds.NODE), Key.statusPrefix(CoreKinds.NODE), "k/", "~claim", "t/incarnation")
             .map(Bytes::of)
             .toList();
 

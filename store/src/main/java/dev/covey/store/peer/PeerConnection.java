@@ -1,6 +1,6 @@
 package dev.covey.store.peer;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.x509.PeerName;

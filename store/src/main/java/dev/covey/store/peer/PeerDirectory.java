@@ -1,6 +1,6 @@
 package dev.covey.store.peer;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;

@@ -1,6 +1,6 @@
 package dev.covey.store.peer;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.net.ConnectionLimiter;
 import dev.covey.runtime.net.RateLimiter;
 import dev.covey.runtime.task.TaskRunner;

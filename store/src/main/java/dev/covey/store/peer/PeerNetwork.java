@@ -1,7 +1,7 @@
 package dev.covey.store.peer;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

@@ -1,6 +1,6 @@
 package dev.covey.wire.client;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.tls.ServerNames;
 import dev.covey.wire.frames.FrameObserver;
 import dev.covey.wire.frames.GrpcLinkStream;

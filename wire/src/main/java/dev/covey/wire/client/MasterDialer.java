@@ -1,6 +1,6 @@
 package dev.covey.wire.client;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 
 /** Opens an agent's connections to masters. Non-blocking and thread-safe. */
 @FunctionalInterface

@@ -1,6 +1,6 @@
 package dev.covey.wire.link;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import java.time.Duration;
 
 /**

@@ -2,7 +2,7 @@ package dev.covey.wire.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

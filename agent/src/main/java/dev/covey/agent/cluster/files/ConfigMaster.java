@@ -1,5 +1,7 @@
 package dev.covey.agent.cluster.files;
 
+import dev.covey.model.files.ConfigProtocol;
+
 /** Sends requests of the {@link ConfigProtocol} to the active master. Thread-safe. */
 @FunctionalInterface
 public interface ConfigMaster {

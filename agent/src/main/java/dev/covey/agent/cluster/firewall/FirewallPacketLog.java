@@ -1,7 +1,7 @@
 package dev.covey.agent.cluster.firewall;
 
 import dev.covey.agent.platform.host.NetfilterLogSocket;
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.FirewallRule;
 import dev.covey.wire.v1.FirewallRuleset;

@@ -1,9 +1,9 @@
 package dev.covey.agent.cluster.firewall;
 
 import dev.covey.agent.platform.hoststate.NftablesTable;
-import dev.covey.model.CidrBlock;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.NetworkNames;
+import dev.covey.model.guests.NetworkNames;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.wire.FirewallSets;
 import dev.covey.wire.v1.FirewallAddressSet;
 import dev.covey.wire.v1.FirewallChain;

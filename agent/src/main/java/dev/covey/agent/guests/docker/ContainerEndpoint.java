@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.network.BridgeNames;
-import dev.covey.model.CidrBlock;
+import dev.covey.model.net.CidrBlock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

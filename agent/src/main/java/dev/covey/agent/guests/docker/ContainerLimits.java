@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.docker;
 
-import dev.covey.model.ContainerPrivileges;
+import dev.covey.model.guests.ContainerPrivileges;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.InstanceItem;
 import tools.jackson.databind.node.ArrayNode;

@@ -4,7 +4,7 @@ import dev.covey.agent.guests.network.BridgeGateway;
 import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.PrivateSubnet;
+import dev.covey.model.guests.PrivateSubnet;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.NetworkAttachmentItem;

@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.docker;
 
-import dev.covey.model.NetworkNames;
+import dev.covey.model.guests.NetworkNames;
 import dev.covey.wire.v1.InstanceItem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

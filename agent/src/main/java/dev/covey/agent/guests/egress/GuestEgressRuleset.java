@@ -1,13 +1,13 @@
 package dev.covey.agent.guests.egress;
 
-import static dev.covey.agent.vpn.egress.DestinationRules.chain;
-import static dev.covey.agent.vpn.egress.DestinationRules.match;
+import static dev.covey.agent.platform.egress.DestinationRules.chain;
+import static dev.covey.agent.platform.egress.DestinationRules.match;
 
 import dev.covey.agent.guests.network.BridgeNames;
-import dev.covey.agent.vpn.egress.DestinationRules;
-import dev.covey.model.CidrBlock;
-import dev.covey.model.NetworkNames;
-import dev.covey.model.SpecialNetworks;
+import dev.covey.agent.platform.egress.DestinationRules;
+import dev.covey.model.guests.NetworkNames;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.net.SpecialNetworks;
 import dev.covey.wire.v1.NetworkAttachmentItem;
 import java.net.InetAddress;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.covey.agent.guests.instances;
 
 import dev.covey.agent.platform.host.OomKillLog;
-import dev.covey.model.InstanceExit;
-import dev.covey.model.InstanceExit.ExitReason;
+import dev.covey.model.guests.InstanceExit;
+import dev.covey.model.guests.InstanceExit.ExitReason;
 import dev.covey.wire.v1.ExitReport;
 import dev.covey.wire.v1.InstanceItem;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.instances;
 
-import dev.covey.model.InstanceExit;
+import dev.covey.model.guests.InstanceExit;
 import dev.covey.wire.v1.InstanceItem;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.instances;
 
-import dev.covey.model.InstanceExit;
-import dev.covey.model.InstanceExit.ExitReason;
+import dev.covey.model.guests.InstanceExit;
+import dev.covey.model.guests.InstanceExit.ExitReason;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MigrationItem;

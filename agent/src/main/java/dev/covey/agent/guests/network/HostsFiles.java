@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.network;
 
-import dev.covey.model.NetworkNames;
+import dev.covey.model.guests.NetworkNames;
 import dev.covey.wire.v1.NeighbourItem;
 import dev.covey.wire.v1.SegmentItem;
 import dev.covey.wire.v1.ServiceItem;

@@ -4,7 +4,7 @@ import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.report.StatusReporter;
-import dev.covey.model.CidrBlock;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.MemberPortGroup;

@@ -2,8 +2,8 @@ package dev.covey.agent.guests.network;
 
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.HostNetworks;
-import dev.covey.model.CidrBlock;
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.Masters;

@@ -7,7 +7,7 @@ import dev.covey.agent.platform.hoststate.NetworkDevice;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.agent.platform.report.StatusReporter;
-import dev.covey.model.NetworkNames;
+import dev.covey.model.guests.NetworkNames;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.SegmentItem;
 import dev.covey.wire.v1.ServiceItem;

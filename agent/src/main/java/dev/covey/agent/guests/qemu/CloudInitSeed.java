@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.NetworkNames;
+import dev.covey.model.guests.NetworkNames;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;

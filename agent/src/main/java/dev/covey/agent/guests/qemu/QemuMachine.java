@@ -5,7 +5,7 @@ import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.agent.platform.process.ManagedDaemon;
-import dev.covey.model.InstanceExit;
+import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;

@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.qemu;
 
-import dev.covey.model.MachineSettings;
+import dev.covey.model.guests.MachineSettings;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.MachineItem;
 import dev.covey.wire.v1.VolumeItem;

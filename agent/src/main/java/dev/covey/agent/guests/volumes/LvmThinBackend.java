@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.volumes;
 
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.wire.v1.Content;
 import java.io.IOException;
 import java.nio.file.Files;

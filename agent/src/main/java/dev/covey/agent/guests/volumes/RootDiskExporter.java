@@ -3,7 +3,7 @@ package dev.covey.agent.guests.volumes;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.VolumeMount;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.io.OutputStream;

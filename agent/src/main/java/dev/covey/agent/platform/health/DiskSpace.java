@@ -1,6 +1,6 @@
 package dev.covey.agent.platform.health;
 
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.covey.agent.platform.health;
 
 import dev.covey.agent.platform.report.StatusReporter;
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.covey.agent.platform.health;
 
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.util.Locale;

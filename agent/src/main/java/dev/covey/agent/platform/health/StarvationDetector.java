@@ -2,7 +2,7 @@ package dev.covey.agent.platform.health;
 
 import static java.time.temporal.ChronoUnit.MICROS;
 
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

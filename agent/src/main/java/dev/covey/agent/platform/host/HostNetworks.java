@@ -1,6 +1,6 @@
 package dev.covey.agent.platform.host;
 
-import dev.covey.model.CidrBlock;
+import dev.covey.model.net.CidrBlock;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,7 +1,7 @@
 package dev.covey.agent.platform.hoststate;
 
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

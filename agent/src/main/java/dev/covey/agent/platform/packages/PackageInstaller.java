@@ -2,7 +2,7 @@ package dev.covey.agent.platform.packages;
 
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.UnconfinedCommand;
-import dev.covey.model.ProgramSet;
+import dev.covey.model.cluster.nodes.ProgramSet;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.covey.agent.platform.packages;
 
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.ProgramSet;
+import dev.covey.model.cluster.nodes.ProgramSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;

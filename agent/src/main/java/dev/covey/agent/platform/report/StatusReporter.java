@@ -1,6 +1,6 @@
 package dev.covey.agent.platform.report;
 
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.wire.v1.AbsenceKind;
 import dev.covey.wire.v1.Alert;
 import dev.covey.wire.v1.Capacity;

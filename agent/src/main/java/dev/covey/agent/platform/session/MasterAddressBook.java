@@ -1,7 +1,7 @@
 package dev.covey.agent.platform.session;
 
-import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Master;

@@ -1,7 +1,7 @@
 package dev.covey.agent.platform.session;
 
 import dev.covey.agent.platform.session.MasterAddressBook.DialTarget;
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.SetHash;

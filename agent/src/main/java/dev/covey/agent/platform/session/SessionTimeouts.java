@@ -1,6 +1,6 @@
 package dev.covey.agent.platform.session;
 
-import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.runtime.time.AdaptiveTimeout;
 import java.time.Duration;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package dev.covey.agent.vpn.driver;
 
 import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostPort;
-import dev.covey.model.WayIn;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.WayIn;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.InboundItem;

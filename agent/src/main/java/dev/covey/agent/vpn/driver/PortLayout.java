@@ -1,8 +1,8 @@
 package dev.covey.agent.vpn.driver;
 
-import dev.covey.model.HostLiterals;
-import dev.covey.model.WayIn;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.WayIn;
 import dev.covey.pki.Sha256Digests;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.covey.agent.vpn.driver;
 
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.wire.v1.ConnectionReport;
 import dev.covey.wire.v1.SearchConnections;
 import java.io.IOException;

@@ -1,10 +1,11 @@
 package dev.covey.agent.vpn.egress;
 
+import dev.covey.agent.platform.egress.NodeResolver;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.process.ManagedDaemon;
-import dev.covey.model.CidrBlock;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.wire.v1.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package dev.covey.agent.vpn.egress;
 
-import dev.covey.model.CidrBlock;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.IdleTimeouts;
-import dev.covey.model.TrafficBlocklist;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.vpn.IdleTimeouts;
+import dev.covey.model.vpn.TrafficBlocklist;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.NodeAddress;

@@ -1,9 +1,10 @@
 package dev.covey.agent.vpn.egress;
 
-import static dev.covey.agent.vpn.egress.DestinationRules.chain;
+import static dev.covey.agent.platform.egress.DestinationRules.chain;
 
-import dev.covey.model.CidrBlock;
-import dev.covey.model.SpecialNetworks;
+import dev.covey.agent.platform.egress.DestinationRules;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.net.SpecialNetworks;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

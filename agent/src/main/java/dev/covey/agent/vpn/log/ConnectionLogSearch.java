@@ -1,6 +1,6 @@
 package dev.covey.agent.vpn.log;
 
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.wire.v1.ConnectionMatch;
 import dev.covey.wire.v1.ConnectionReport;
 import dev.covey.wire.v1.SearchConnections;

@@ -2,10 +2,10 @@ package dev.covey.agent.vpn.probe;
 
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.ProbeRunner;
-import dev.covey.model.InboundEndpoint;
 import dev.covey.model.ProblemException;
-import dev.covey.model.WayIn;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.WayIn;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.task.TaskRunner;

@@ -1,7 +1,7 @@
 package dev.covey.agent.vpn.probe;
 
-import dev.covey.model.InboundEndpoint;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.XrayOutbound;
 import dev.covey.wire.v1.ProbeTarget;

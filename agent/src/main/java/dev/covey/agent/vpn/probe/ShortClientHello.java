@@ -1,6 +1,6 @@
 package dev.covey.agent.vpn.probe;
 
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.HostLiterals;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;

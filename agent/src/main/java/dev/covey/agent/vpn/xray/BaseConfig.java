@@ -1,10 +1,10 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.egress.TrafficClasses;
-import dev.covey.model.CidrBlock;
-import dev.covey.model.IdleTimeouts;
-import dev.covey.model.SpecialNetworks;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.net.SpecialNetworks;
+import dev.covey.model.vpn.IdleTimeouts;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

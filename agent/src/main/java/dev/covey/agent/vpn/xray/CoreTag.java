@@ -1,7 +1,7 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
-import dev.covey.model.WayIn;
+import dev.covey.model.vpn.WayIn;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

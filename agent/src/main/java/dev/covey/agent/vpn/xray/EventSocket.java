@@ -2,10 +2,10 @@ package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.platform.host.TcpFlow;
 import dev.covey.agent.vpn.log.ConnectionLog;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.BufferedInputStream;
 import java.io.IOException;

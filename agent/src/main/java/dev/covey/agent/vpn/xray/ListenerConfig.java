@@ -2,10 +2,10 @@ package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.ListenerPlacement;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.WayIn;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.WayIn;
 import dev.covey.wire.XrayOutbound;
 import java.nio.file.Files;
 import java.nio.file.Path;

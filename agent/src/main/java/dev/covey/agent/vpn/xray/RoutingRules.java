@@ -6,12 +6,11 @@ import dev.covey.agent.vpn.driver.PortLayout;
 import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
-import dev.covey.model.CidrBlock;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.PanelUrl;
-import dev.covey.model.SpecialNetworks;
-import dev.covey.model.TrafficBlocklist;
-import dev.covey.model.WayIn;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.net.SpecialNetworks;
+import dev.covey.model.vpn.TrafficBlocklist;
+import dev.covey.model.vpn.WayIn;
 import dev.covey.wire.v1.NextHopItem;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -102,7 +101,7 @@ final class RoutingRules {
                                 List.of("tls"),
                                 "domain",
                                 links.getHostsList().stream()
-                                        .map(host -> "regexp:" + PanelUrl.hostPattern(host))
+                                        .map(host -> "regexp:" + HostLiterals.hostPattern(host))
                                         .toList()),
                         use(new CoreOutbound(
                                 "freedom", Map.of("redirect", LocalSite.HOST + ":" + links.getPort()), Map.of()))));

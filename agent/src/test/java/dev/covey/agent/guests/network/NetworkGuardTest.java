@@ -3,7 +3,7 @@ package dev.covey.agent.guests.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.platform.host.HostNetworks;
-import dev.covey.model.CidrBlock;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.v1.Master;
 import dev.covey.wire.v1.Masters;

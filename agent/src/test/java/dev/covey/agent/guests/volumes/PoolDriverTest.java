@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.PoolSpec;
 import dev.covey.model.ProblemException;
+import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.v1.PoolItem;

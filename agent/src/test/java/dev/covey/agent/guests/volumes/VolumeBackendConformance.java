@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.PoolItem;

@@ -2,7 +2,7 @@ package dev.covey.agent.platform.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.covey.agent.platform.session;
 
 import com.google.protobuf.ByteString;
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;

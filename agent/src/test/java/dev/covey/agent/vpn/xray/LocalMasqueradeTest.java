@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyDriver;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.LocalSite;
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.MemberItem;

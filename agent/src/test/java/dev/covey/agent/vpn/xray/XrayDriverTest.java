@@ -8,7 +8,7 @@ import dev.covey.agent.vpn.driver.AddressLimiter;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.UserItem;

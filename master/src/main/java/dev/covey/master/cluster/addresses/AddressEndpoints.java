@@ -11,17 +11,17 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.Destination;
-import dev.covey.model.DnsName;
-import dev.covey.model.DnsZone;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostPort;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodePorts;
-import dev.covey.model.StableAddress;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.net.DnsName;
+import dev.covey.model.net.DnsZone;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.net.VirtualIp;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -135,7 +135,7 @@ public final class AddressEndpoints {
                 HostPort.parse("server", body.server(), DnsName.PORT),
                 body.keyName(),
                 body.algorithm().orElse("hmac-sha256"),
-                seals.seal(new Key(Kind.CLUSTER, cluster()).specRow(), secret));
+                seals.seal(new Key(CoreKinds.CLUSTER, cluster()).specRow(), secret));
         publisher.check(name, secret);
         return was -> was.withDnsName(Optional.of(name));
     }

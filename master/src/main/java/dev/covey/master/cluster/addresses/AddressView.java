@@ -2,10 +2,10 @@ package dev.covey.master.cluster.addresses;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.covey.master.platform.http.OmittedIfEmpty;
-import dev.covey.model.DnsName;
-import dev.covey.model.DnsZone;
-import dev.covey.model.StableAddress;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.net.DnsName;
+import dev.covey.model.net.DnsZone;
+import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Optional;

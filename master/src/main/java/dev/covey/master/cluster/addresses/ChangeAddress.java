@@ -4,12 +4,12 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.StableAddress;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.StableAddress;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
@@ -26,7 +26,7 @@ public record ChangeAddress(String cluster, OptionalLong revision, UnaryOperator
 
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override
@@ -36,7 +36,7 @@ public record ChangeAddress(String cluster, OptionalLong revision, UnaryOperator
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.OWN_CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         StableAddress next = change.apply(old.spec().stableAddress());
         TransactionBuilder builder = context.newTransaction();

@@ -1,19 +1,19 @@
 package dev.covey.master.cluster.addresses;
 
-import dev.covey.master.elastic.ElasticNames;
-import dev.covey.master.elastic.FloatingAddresses;
+import dev.covey.master.elastic.balancers.ElasticNames;
+import dev.covey.master.elastic.balancers.FloatingAddresses;
 import dev.covey.master.guests.groups.ObservedBalancer;
-import dev.covey.model.DnsName;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.DnsName;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.EffectUpdate;
@@ -51,10 +51,10 @@ public final class DnsNameController implements Controller {
     @Override
     public Set<String> inputs() {
         return Set.of(
-                Key.specPrefix(Kind.CLUSTER),
-                Key.specPrefix(Kind.NODE),
-                Key.statusPrefix(Kind.NODE),
-                Key.specPrefix(Kind.LOAD_BALANCER),
+                Key.specPrefix(CoreKinds.CLUSTER),
+                Key.specPrefix(CoreKinds.NODE),
+                Key.statusPrefix(CoreKinds.NODE),
+                Key.specPrefix(ElasticKinds.LOAD_BALANCER),
                 ObservedBalancer.PREFIX);
     }
 
@@ -67,8 +67,9 @@ public final class DnsNameController implements Controller {
     public Collection<String> keys(Resources resources) {
         Set<String> keys = new TreeSet<>(Set.of(PublishedName.ROW));
         resources.view().list(PublishedName.ROW).stream().map(StoreRow::key).forEach(keys::add);
-        resources.list(Type.CLUSTER).stream()
-                .filter(c -> c.spec().elastic().filter(e -> !e.runsInCloud()).isPresent())
+        resources.list(CoreKinds.CLUSTER).stream()
+                .filter(c ->
+                        ElasticSpec.of(c.spec()).filter(e -> !e.runsInCloud()).isPresent())
                 .forEach(c -> keys.add(PublishedName.ROW + "/" + c.id()));
         return keys;
     }
@@ -116,7 +117,7 @@ public final class DnsNameController implements Controller {
             return Optional.of(own);
         }
         return resources
-                .get(Type.CLUSTER, cluster(key))
+                .get(CoreKinds.CLUSTER, cluster(key))
                 .map(cluster -> ElasticNames.label(cluster, own.name()))
                 .filter(label -> label.matches(ElasticSpec.LABEL))
                 .flatMap(label -> own.of(label + "." + own.name()));
@@ -141,7 +142,7 @@ public final class DnsNameController implements Controller {
         Predicate<Resource<NodeSpec, NodeStatus>> serves = key.equals(PublishedName.ROW)
                 ? node -> node.spec().master()
                 : on(ElasticNames.serving(resources, cluster(key)));
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .filter(serves)
                 .filter(node -> node.status().filter(DnsNameController::isReady).isPresent())
                 .flatMap(node -> address(node.spec()).stream())

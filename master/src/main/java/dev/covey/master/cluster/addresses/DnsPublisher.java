@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.addresses;
 
 import dev.covey.master.platform.command.SecretUnsealer;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.DnsName;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.net.DnsName;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.resource.Resources;

@@ -2,9 +2,9 @@ package dev.covey.master.cluster.addresses;
 
 import dev.covey.master.platform.outbound.OutboundException;
 import dev.covey.master.platform.outbound.OutboundPolicy;
-import dev.covey.model.DnsName;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.net.DnsName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

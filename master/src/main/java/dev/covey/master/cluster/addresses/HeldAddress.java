@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.addresses;
 
-import dev.covey.model.VirtualIp;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.util.Optional;

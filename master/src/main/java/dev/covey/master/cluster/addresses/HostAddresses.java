@@ -2,7 +2,7 @@ package dev.covey.master.cluster.addresses;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.net.VirtualIp;
 import java.time.Duration;
 
 /**

@@ -1,11 +1,11 @@
 package dev.covey.master.cluster.addresses;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.EffectUpdate;
@@ -38,7 +38,7 @@ public final class VirtualIpController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.CLUSTER));
+        return Set.of(Key.specPrefix(CoreKinds.CLUSTER));
     }
 
     @Override

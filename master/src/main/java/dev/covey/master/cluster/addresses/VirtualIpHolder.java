@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.addresses;
 
-import dev.covey.model.VirtualIp;
+import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.resource.Resources;

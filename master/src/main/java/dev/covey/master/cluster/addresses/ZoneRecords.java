@@ -1,13 +1,14 @@
 package dev.covey.master.cluster.addresses;
 
-import dev.covey.master.elastic.ElasticNames;
-import dev.covey.master.elastic.FloatingAddresses;
-import dev.covey.model.DnsZone;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
+import dev.covey.master.elastic.balancers.ElasticNames;
+import dev.covey.master.elastic.balancers.FloatingAddresses;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.net.DnsZone;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Locale;
@@ -62,8 +63,8 @@ record ZoneRecords(Resources resources, Optional<String> active) {
                 .flatMap(own -> own.spec().stableAddress().dnsZone())
                 .map(DnsZone::name)
                 .orElse("");
-        return resources.list(Type.CLUSTER).stream()
-                .filter(cluster -> cluster.spec().elastic().isPresent())
+        return resources.list(CoreKinds.CLUSTER).stream()
+                .filter(cluster -> ElasticSpec.of(cluster.spec()).isPresent())
                 .filter(cluster -> ElasticNames.label(cluster, zone).equals(label))
                 .map(Resource::id);
     }
@@ -82,7 +83,7 @@ record ZoneRecords(Resources resources, Optional<String> active) {
     }
 
     private List<String> of(Predicate<Resource<NodeSpec, NodeStatus>> chosen) {
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .filter(chosen)
                 .flatMap(node -> address(node.spec()).stream())
                 .distinct()

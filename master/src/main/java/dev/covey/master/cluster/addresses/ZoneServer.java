@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.addresses;
 
-import dev.covey.model.DnsZone;
-import dev.covey.model.NodeLink;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.net.DnsZone;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
@@ -82,14 +82,14 @@ public final class ZoneServer implements AutoCloseable {
 
     private Optional<Binding> wanted() {
         Resources resources = new Resources(store.view(), cache);
-        Set<String> addresses = resources.get(Type.NODE, self).stream()
+        Set<String> addresses = resources.get(CoreKinds.NODE, self).stream()
                 .flatMap(node -> node.spec().links().stream().map(NodeLink::interfaceAddress))
                 .collect(Collectors.toSet());
         return zone(resources).map(zone -> new Binding(zone, addresses));
     }
 
     private static Optional<DnsZone> zone(Resources resources) {
-        return resources.list(Type.OWN_CLUSTER).stream()
+        return resources.list(CoreKinds.OWN_CLUSTER).stream()
                 .flatMap(cluster -> cluster.spec().stableAddress().dnsZone().stream())
                 .findFirst();
     }
@@ -111,7 +111,7 @@ public final class ZoneServer implements AutoCloseable {
             return;
         }
         List<NodeLink> links = new Resources(store.view(), cache)
-                .require(Type.NODE, self)
+                .require(CoreKinds.NODE, self)
                 .spec()
                 .links();
         for (NodeLink link : links) {

@@ -15,16 +15,16 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
-import dev.covey.model.ResellerQuota;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.TokenScope;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.ResellerQuota;
+import dev.covey.model.cluster.access.TokenScope;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.ids.IdGenerator;
 import java.time.Instant;
@@ -48,17 +48,17 @@ public record AccountEndpoints(
                 "/v1/audit",
                 AccessLevel.ADMIN,
                 EndpointDoc.pages("audit", "Lists audit log entries, newest first.", AuditView.class),
-                call -> lists.of(call, Kind.AUDIT)));
+                call -> lists.of(call, CoreKinds.AUDIT)));
         return all;
     }
 
     private List<ApiEndpoint> admins() {
         return kinds.of(
-                ResourceKind.of(Type.ADMIN, AdminView.class)
+                ResourceKind.of(CoreKinds.ADMIN, AdminView.class)
                         .at(ADMINS, "{admin}")
                         .adminsOnly()
                         .refersToAll(
-                                Kind.PLAN,
+                                VpnKinds.PLAN,
                                 (admin, _) -> admin.spec()
                                         .quota()
                                         .orElse(ResellerQuota.NONE)
@@ -93,7 +93,7 @@ public record AccountEndpoints(
 
     private List<ApiEndpoint> tokens() {
         return kinds.of(
-                ResourceKind.of(Type.TOKEN, TokenView.class)
+                ResourceKind.of(CoreKinds.TOKEN, TokenView.class)
                         .at(TOKENS, "{token}")
                         .adminsOnly()
                         .delete("Revokes and deletes an API token.", (token, change) -> {

@@ -3,13 +3,12 @@ package dev.covey.master.cluster.administrators;
 import dev.covey.master.platform.auth.SecretIndex;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /** Rules shared by the commands on administrators: keep one admin, and end their access. */
@@ -25,7 +24,7 @@ final class AdminRules {
 
     /** Refuses if nobody else with the role admin would be left who can log in while the OpenID provider is down. */
     static void notTheLast(TransactionBuilder builder, CommandContext context, Resource<AdminSpec, NoStatus> leaving) {
-        boolean another = context.resources().list(Type.ADMIN).stream()
+        boolean another = context.resources().list(CoreKinds.ADMIN).stream()
                 .anyMatch(a -> !a.id().equals(leaving.id()) && isLocalAdmin(a.spec()));
         if (isLocalAdmin(leaving.spec()) && !another) {
             throw CommandPreconditions.conflict(
@@ -34,7 +33,7 @@ final class AdminRules {
                             + leaving.name()
                             + "' is the last administrator with the role admin and a password. Create another one first.");
         }
-        builder.expectUnchanged(Key.specPrefix(Kind.ADMIN));
+        builder.expectUnchanged(Key.specPrefix(CoreKinds.ADMIN));
     }
 
     private static boolean isLocalAdmin(AdminSpec admin) {
@@ -53,7 +52,7 @@ final class AdminRules {
 
     /** Closes an administrator's sessions, except the given one. */
     static void endSessions(TransactionBuilder builder, CommandContext context, String admin, String keep) {
-        context.resources().list(Type.SESSION).stream()
+        context.resources().list(CoreKinds.SESSION).stream()
                 .filter(s -> s.spec().admin().equals(admin) && !s.id().equals(keep))
                 .forEach(builder::delete);
     }
@@ -64,10 +63,10 @@ final class AdminRules {
      */
     static boolean endAccess(TransactionBuilder builder, CommandContext context, String admin) {
         endSessions(builder, context, admin, "");
-        var tokens = context.resources().list(Type.TOKEN).stream()
+        var tokens = context.resources().list(CoreKinds.TOKEN).stream()
                 .filter(token -> token.spec().owner().equals(admin))
                 .toList();
-        var strings = context.resources().list(Type.JOIN_STRING).stream()
+        var strings = context.resources().list(CoreKinds.JOIN_STRING).stream()
                 .filter(string -> string.spec().owner().equals(admin))
                 .toList();
         tokens.stream()
@@ -81,7 +80,7 @@ final class AdminRules {
     /** Refuses if the account has changed since its password or code was checked. */
     static void requireUnchanged(CommandContext context, Resource<AdminSpec, NoStatus> checked) {
         if (context.resources()
-                .get(Type.ADMIN, checked.id())
+                .get(CoreKinds.ADMIN, checked.id())
                 .filter(now -> now.revision() == checked.revision())
                 .isEmpty()) {
             throw CommandPreconditions.conflict("account_changed", "The account has just changed. Try again.");

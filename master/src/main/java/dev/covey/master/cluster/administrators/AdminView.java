@@ -5,11 +5,11 @@ import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.vpn.limits.OwnedUsers;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
-import dev.covey.model.ResellerQuota;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.ResellerQuota;
+import dev.covey.model.vpn.VpnKinds;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +40,9 @@ public record AdminView(
                 spec.totp().isPresent(),
                 spec.oidc().isPresent(),
                 quota,
-                quota.plans().stream().map(id -> context.name(Type.PLAN, id)).toList(),
+                quota.plans().stream()
+                        .map(id -> context.name(VpnKinds.PLAN, id))
+                        .toList(),
                 spec.role() == AccessRole.RESELLER
                         ? Optional.of(OwnedUsers.of(context.resources().view(), resource.id()))
                         : Optional.empty());

@@ -2,8 +2,8 @@ package dev.covey.master.cluster.administrators;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
-import dev.covey.model.AuditSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.AuditSpec;
 
 /** An audit log entry as the API returns it. */
 public record AuditView(

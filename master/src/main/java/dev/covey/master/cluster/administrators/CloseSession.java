@@ -5,7 +5,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
@@ -17,7 +17,7 @@ public record CloseSession(String id) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.SESSION;
+        return CoreKinds.SESSION;
     }
 
     @Override
@@ -28,7 +28,7 @@ public record CloseSession(String id) implements Command {
     @Override
     public CommandPlan plan(CommandContext context) {
         TransactionBuilder builder = context.newTransaction();
-        context.resources().get(Type.SESSION, id).ifPresent(builder::delete);
-        return CommandPlan.of(builder, new Key(Kind.SESSION, id), "signed out");
+        context.resources().get(CoreKinds.SESSION, id).ifPresent(builder::delete);
+        return CommandPlan.of(builder, new Key(CoreKinds.SESSION, id), "signed out");
     }
 }

@@ -3,17 +3,18 @@ package dev.covey.master.cluster.administrators;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AdminSpec;
 
 /** Creates an administrator. */
 public record CreateAdmin(String name, AdminSpec spec) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.ADMIN;
+        return CoreKinds.ADMIN;
     }
 
     @Override
@@ -26,7 +27,7 @@ public record CreateAdmin(String name, AdminSpec spec) implements Command {
         ResourceMeta meta = context.newMeta(name);
         return CommandPlan.of(
                 context.newTransaction().create(meta, spec),
-                new Key(Kind.ADMIN, meta.id()),
+                new Key(CoreKinds.ADMIN, meta.id()),
                 "name " + name + ", role " + spec.role());
     }
 

@@ -4,8 +4,6 @@ import dev.covey.master.platform.auth.SecretIndex;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -14,9 +12,11 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.TokenScope;
-import dev.covey.model.TokenSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.TokenScope;
+import dev.covey.model.cluster.access.TokenSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -36,7 +36,7 @@ public record CreateToken(
 
     @Override
     public Kind kind() {
-        return Kind.TOKEN;
+        return CoreKinds.TOKEN;
     }
 
     @Override
@@ -47,7 +47,7 @@ public record CreateToken(
     @Override
     public CommandPlan plan(CommandContext context) {
         expiresAt.ifPresent(at -> FieldChecks.that(at.isAfter(context.now()), "expiresAt", "in the future", at));
-        if (context.resources().list(Type.TOKEN).size() >= MOST) {
+        if (context.resources().list(CoreKinds.TOKEN).size() >= MOST) {
             throw new ProblemException(new Problem.LimitReached(
                     "too_many_tokens", "The limit of " + MOST + " tokens is reached. Delete some first."));
         }
@@ -57,7 +57,7 @@ public record CreateToken(
         TransactionBuilder builder = context.newTransaction();
         builder.create(meta, new TokenSpec(role, hash, context.actor().name(), ownerId(context), scope, expiresAt));
         builder.put(SecretIndex.TOKEN.put(hash, meta.id()));
-        return CommandPlan.of(builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
+        return CommandPlan.of(builder, new Key(CoreKinds.TOKEN, meta.id()), "name " + name + ", role " + role)
                 .withSecret(token);
     }
 
@@ -66,7 +66,7 @@ public record CreateToken(
             FieldChecks.require(role != AccessRole.RESELLER, "owner", "is required for the role reseller.");
             return context.actor().owner();
         }
-        Resource<AdminSpec, NoStatus> admin = context.resources().find(Type.ADMIN, owner.get());
+        Resource<AdminSpec, NoStatus> admin = context.resources().find(CoreKinds.ADMIN, owner.get());
         FieldChecks.require(
                 admin.spec().role().includes(role),
                 "role",

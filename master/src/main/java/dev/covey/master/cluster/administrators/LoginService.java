@@ -6,13 +6,13 @@ import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.auth.LoginThrottle;
 import dev.covey.master.platform.auth.PasswordHashingPool;
 import dev.covey.master.platform.http.ApiRequest;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.net.ClientNetwork;
@@ -66,7 +66,7 @@ public final class LoginService {
         // An outdated copy would count a right password as a failed guess.
         Resources current = reader.requireFresh();
         ClientNetwork network = ClientNetwork.of(ForwardedHeaders.origin(request, current));
-        Optional<Resource<AdminSpec, NoStatus>> admin = current.named(Type.ADMIN, key)
+        Optional<Resource<AdminSpec, NoStatus>> admin = current.named(CoreKinds.ADMIN, key)
                 .filter(found -> key.equals(normalized) && found.spec().oidc().isEmpty());
         try {
             throttle.check(key, network);

@@ -2,17 +2,16 @@ package dev.covey.master.cluster.administrators;
 
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
@@ -44,7 +43,7 @@ final class OidcAccounts {
     }
 
     private static List<Resource<AdminSpec, NoStatus>> all(Resources resources) {
-        return resources.list(Type.ADMIN).stream()
+        return resources.list(CoreKinds.ADMIN).stream()
                 .filter(account -> account.spec().oidc().isPresent())
                 .toList();
     }
@@ -67,7 +66,7 @@ final class OidcAccounts {
                         OidcSettings.ROW,
                         resources.view().get(OidcSettings.ROW).orElseThrow().modRevision())
                 .expectAbsent(removed)
-                .expectUnchanged(Key.specPrefix(Kind.ADMIN));
+                .expectUnchanged(Key.specPrefix(CoreKinds.ADMIN));
         Optional<Resource<AdminSpec, NoStatus>> old = find(resources, user.identity());
         if (old.isPresent()) {
             return CommandPlan.of(builder, old.get().key(), change(builder, context, old.get(), wanted));
@@ -80,7 +79,7 @@ final class OidcAccounts {
         }
         ResourceMeta meta = context.newMeta(freeName(resources, user));
         return CommandPlan.of(
-                builder.create(meta, spec), new Key(Kind.ADMIN, meta.id()), describe(meta.name(), wanted));
+                builder.create(meta, spec), new Key(CoreKinds.ADMIN, meta.id()), describe(meta.name(), wanted));
     }
 
     static ProblemException noRole() {
@@ -96,7 +95,7 @@ final class OidcAccounts {
 
     private static String freeName(Resources resources, OidcClient.User user) {
         String name = name(user);
-        return resources.named(Type.ADMIN, name).isEmpty()
+        return resources.named(CoreKinds.ADMIN, name).isEmpty()
                         && !removedNames(resources).contains(name)
                 ? name
                 : name + "-" + user.identity().hash().substring(0, 12);
@@ -124,7 +123,7 @@ final class OidcAccounts {
     static CommandPlan configure(CommandContext context, Optional<OidcSettings> settings) {
         Resources resources = context.resources();
         Key cluster = resources.needOwnCluster().key();
-        TransactionBuilder builder = context.newTransaction().expectUnchanged(Key.specPrefix(Kind.ADMIN));
+        TransactionBuilder builder = context.newTransaction().expectUnchanged(Key.specPrefix(CoreKinds.ADMIN));
         List<String> details = new ArrayList<>();
         details.add(settings.map(each -> "issuer " + each.provider().issuer()
                         + each.roles().stream()

@@ -14,10 +14,10 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -113,12 +113,13 @@ public record OidcEndpoints(CommandExecutor executor, StoreSealer seals) {
     }
 
     private static Command configure(Optional<OidcSettings> settings) {
-        return new KindCommand(Kind.CLUSTER, "oidc", context -> OidcAccounts.configure(context, settings));
+        return new KindCommand(CoreKinds.CLUSTER, "oidc", context -> OidcAccounts.configure(context, settings));
     }
 
     private ApiResponse readmit(ApiCall call) {
         String name = call.body(ReadmitOidcUserRequest.class).name();
-        return respond(call, new KindCommand(Kind.ADMIN, "readmit", context -> OidcAccounts.readmit(context, name)));
+        return respond(
+                call, new KindCommand(CoreKinds.ADMIN, "readmit", context -> OidcAccounts.readmit(context, name)));
     }
 
     private ApiResponse respond(ApiCall call, Command command) {

@@ -13,14 +13,14 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindCommand;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.ids.IdGenerator;
@@ -152,7 +152,7 @@ public final class OidcLoginEndpoints {
         var _ = executor.execute(
                 new ApiCall(call.request(), Map.of(), Optional.empty(), ids.id()),
                 new CommandActor("oidc:" + user.identity().hash().substring(0, 12), AccessRole.VIEWER),
-                new KindCommand(Kind.ADMIN, "oidc", context -> OidcAccounts.admit(context, user)));
+                new KindCommand(CoreKinds.ADMIN, "oidc", context -> OidcAccounts.admit(context, user)));
         return OidcAccounts.find(executor.reader().local(), user.identity()).orElseThrow(OidcAccounts::noRole);
     }
 

@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.administrators;
 
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;

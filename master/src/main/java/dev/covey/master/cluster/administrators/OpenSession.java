@@ -3,14 +3,14 @@ package dev.covey.master.cluster.administrators;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.SessionSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.SessionSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public record OpenSession(
 
     @Override
     public Kind kind() {
-        return Kind.SESSION;
+        return CoreKinds.SESSION;
     }
 
     @Override
@@ -59,16 +59,18 @@ public record OpenSession(
         }
         builder.create(
                 ResourceMeta.first(id, admin.name(), context.now()), new SessionSpec(admin.id(), csrfHash, expires));
-        Map<Boolean, List<Resource<SessionSpec, NoStatus>>> byOpen = context.resources().list(Type.SESSION).stream()
-                .filter(s -> !s.id().equals(id))
-                .collect(Collectors.partitioningBy(s -> s.spec().expiresAt().isAfter(context.now())));
+        Map<Boolean, List<Resource<SessionSpec, NoStatus>>> byOpen =
+                context.resources().list(CoreKinds.SESSION).stream()
+                        .filter(s -> !s.id().equals(id))
+                        .collect(Collectors.partitioningBy(
+                                s -> s.spec().expiresAt().isAfter(context.now())));
         byOpen.getOrDefault(false, List.of()).stream().limit(MAX_CLEARED).forEach(builder::delete);
         byOpen.getOrDefault(true, List.of()).stream()
                 .filter(s -> s.spec().admin().equals(admin.id()))
                 .sorted(Comparator.comparing(s -> s.spec().expiresAt(), Comparator.reverseOrder()))
                 .skip(AdminRules.MAX_SESSIONS - 1)
                 .forEach(builder::delete);
-        return CommandPlan.of(builder, new Key(Kind.SESSION, id), "admin " + admin.name());
+        return CommandPlan.of(builder, new Key(CoreKinds.SESSION, id), "admin " + admin.name());
     }
 
     /** Omits the hashes. */

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.administrators;
 
-import dev.covey.model.ResellerQuota;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.access.ResellerQuota;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ record QuotaRequest(
                 quotaReset.orElse(old.quotaReset()),
                 plans.map(names -> names.stream()
                                 .filter(name -> !name.isEmpty())
-                                .map(name -> resources.find(Type.PLAN, name).id())
+                                .map(name -> resources.find(VpnKinds.PLAN, name).id())
                                 .toList())
                         .orElse(old.plans()));
     }

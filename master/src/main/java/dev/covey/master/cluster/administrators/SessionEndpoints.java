@@ -16,12 +16,12 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.vpn.limits.OwnedUsers;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.NoStatus;
-import dev.covey.model.ResellerQuota;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.ResellerQuota;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -149,15 +149,16 @@ public final class SessionEndpoints {
         String hash = logins.hash(chosen);
         var result = executor.execute(
                 call, new SetPassword(admin.id(), hash, false, Optional.of(SessionCookies.sessionId(cookie))));
-        Resource<AdminSpec, NoStatus> now = executor.reader().local().require(Type.ADMIN, admin.id());
+        Resource<AdminSpec, NoStatus> now = executor.reader().local().require(CoreKinds.ADMIN, admin.id());
         return CommandExecutor.withWriteHeaders(ApiResponse.json(shape(now, cookie)), call, result);
     }
 
     /** Returns the owner of the session cookie, which forwarded requests carry too. */
     static Optional<Resource<AdminSpec, NoStatus>> admin(ApiCall call, Resources resources) {
         return SessionCookies.value(call.request())
-                .flatMap(cookie -> resources.get(Type.SESSION, SessionCookies.sessionId(cookie)))
-                .flatMap(session -> resources.get(Type.ADMIN, session.spec().admin()))
+                .flatMap(cookie -> resources.get(CoreKinds.SESSION, SessionCookies.sessionId(cookie)))
+                .flatMap(
+                        session -> resources.get(CoreKinds.ADMIN, session.spec().admin()))
                 .filter(admin -> admin.id().equals(call.caller().actor().owner()));
     }
 
@@ -177,7 +178,7 @@ public final class SessionEndpoints {
     private Optional<ResellerView> reseller(CommandActor actor) {
         Resources resources = executor.reader().local();
         return resources
-                .get(Type.ADMIN, actor.owner())
+                .get(CoreKinds.ADMIN, actor.owner())
                 .filter(_ -> actor.isReseller())
                 .map(admin -> new ResellerView(
                         admin.spec().quota().orElse(ResellerQuota.NONE),

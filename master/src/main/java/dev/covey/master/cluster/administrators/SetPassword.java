@@ -3,11 +3,11 @@ package dev.covey.master.cluster.administrators;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public record SetPassword(String admin, String passwordHash, boolean mustChange,
 
     @Override
     public Kind kind() {
-        return Kind.ADMIN;
+        return CoreKinds.ADMIN;
     }
 
     @Override
@@ -34,7 +34,7 @@ public record SetPassword(String admin, String passwordHash, boolean mustChange,
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<AdminSpec, NoStatus> old = context.resources().find(Type.ADMIN, admin);
+        Resource<AdminSpec, NoStatus> old = context.resources().find(CoreKinds.ADMIN, admin);
         AdminRules.requireLocal(old, "password");
         TransactionBuilder builder = context.newTransaction();
         if (mustChange && !AdminRules.endAccess(builder, context, old.id())) {

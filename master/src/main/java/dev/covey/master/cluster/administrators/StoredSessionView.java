@@ -3,7 +3,7 @@ package dev.covey.master.cluster.administrators;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.model.Resource;
-import dev.covey.model.SessionSpec;
+import dev.covey.model.cluster.access.SessionSpec;
 import java.time.Instant;
 
 /** A console session as the API returns it. */

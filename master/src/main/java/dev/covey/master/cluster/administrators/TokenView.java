@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
-import dev.covey.model.TokenScope;
-import dev.covey.model.TokenSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.TokenScope;
+import dev.covey.model.cluster.access.TokenSpec;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,7 +30,7 @@ public record TokenView(
         String owner = spec.owner().isEmpty()
                 ? ""
                 : context.resources()
-                        .get(Type.ADMIN, spec.owner())
+                        .get(CoreKinds.ADMIN, spec.owner())
                         .map(Resource::name)
                         .orElse("(deleted)");
         return new TokenView(

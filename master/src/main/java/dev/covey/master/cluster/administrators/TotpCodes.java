@@ -1,12 +1,12 @@
 package dev.covey.master.cluster.administrators;
 
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.pki.password.OneTimePasswords;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -13,12 +13,11 @@ import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindCommand;
-import dev.covey.master.vpn.subscription.qr.QrSvg;
-import dev.covey.model.AdminSpec;
-import dev.covey.model.Kind;
+import dev.covey.master.platform.qr.QrSvg;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.pki.password.OneTimePasswords;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
@@ -134,7 +133,7 @@ public record TotpEndpoints(CommandExecutor executor, LoginService logins, TotpC
     private static Command change(ApiCall call, Resource<AdminSpec, NoStatus> admin, Optional<AdminSpec.Totp> totp) {
         String session =
                 SessionCookies.sessionId(SessionCookies.value(call.request()).orElseThrow());
-        return new KindCommand(Kind.ADMIN, "totp", context -> {
+        return new KindCommand(CoreKinds.ADMIN, "totp", context -> {
             AdminRules.requireUnchanged(context, admin);
             TransactionBuilder builder =
                     context.newTransaction().update(admin, admin.spec().withTotp(totp));
@@ -151,13 +150,13 @@ public record TotpEndpoints(CommandExecutor executor, LoginService logins, TotpC
 
     private ApiResponse setPolicy(ApiCall call) {
         boolean required = call.body(SetLoginPolicyRequest.class).requireTotp();
-        CommandResult result = executor.execute(call, new KindCommand(Kind.CLUSTER, "login-policy", context -> {
+        CommandResult result = executor.execute(call, new KindCommand(CoreKinds.CLUSTER, "login-policy", context -> {
             Resources resources = context.resources();
             var cluster = resources.needOwnCluster();
             TransactionBuilder builder = context.newTransaction();
             if (required != cluster.spec().requiresTotp()) {
                 builder.update(cluster, cluster.spec().withTotpRequired(required));
-                resources.list(Type.SESSION).stream()
+                resources.list(CoreKinds.SESSION).stream()
                         .filter(session ->
                                 required && lacksTotp(resources, session.spec().admin()))
                         .limit(MAX_ENDED)
@@ -170,7 +169,7 @@ public record TotpEndpoints(CommandExecutor executor, LoginService logins, TotpC
 
     private static boolean lacksTotp(Resources resources, String admin) {
         return resources
-                .get(Type.ADMIN, admin)
+                .get(CoreKinds.ADMIN, admin)
                 .map(each -> each.spec().hasOnlyPassword())
                 .orElse(true);
     }

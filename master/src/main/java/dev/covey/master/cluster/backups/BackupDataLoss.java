@@ -1,9 +1,8 @@
 package dev.covey.master.cluster.backups;
 
 import dev.covey.master.platform.command.DataLossRule;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,8 @@ import java.util.stream.Stream;
 /** The change that deletes backups of the cluster: keeping fewer of them, once one has been saved. */
 public final class BackupDataLoss {
     /** The rules, for the API's command runner. */
-    public static final List<DataLossRule> RULES = List.of(new DataLossRule(Kind.CLUSTER, BackupDataLoss::ofRetention));
+    public static final List<DataLossRule> RULES =
+            List.of(new DataLossRule(CoreKinds.CLUSTER, BackupDataLoss::ofRetention));
 
     private BackupDataLoss() {}
 
@@ -27,7 +27,7 @@ public final class BackupDataLoss {
 
     private static Optional<BackupSchedule> schedule(Resources resources, String id) {
         return resources
-                .get(Type.OWN_CLUSTER, id)
+                .get(CoreKinds.OWN_CLUSTER, id)
                 .flatMap(cluster -> cluster.spec().backups());
     }
 }

@@ -1,12 +1,12 @@
 package dev.covey.master.cluster.backups;
 
 import dev.covey.master.platform.operations.OperationParameters;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.OperationStatus.State;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,10 +36,10 @@ public record BackupHistory(
     /** Reads the backup history from the store. */
     public static BackupHistory of(Resources resources) {
         return new BackupHistory(
-                resources.list(Type.OWN_CLUSTER).stream()
+                resources.list(CoreKinds.OWN_CLUSTER).stream()
                         .findFirst()
                         .flatMap(cluster -> cluster.spec().backups()),
-                resources.list(Type.OPERATION).stream()
+                resources.list(CoreKinds.OPERATION).stream()
                         .filter(operation -> isUsual(operation.spec()))
                         .sorted(Comparator.comparing(BackupHistory::begun).reversed())
                         .toList());

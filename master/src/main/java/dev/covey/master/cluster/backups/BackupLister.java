@@ -1,11 +1,11 @@
 package dev.covey.master.cluster.backups;
 
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.OwnClusterSpec;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.backups;
 
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.BackupSchedule.BucketAccess;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.BackupSchedule.BucketAccess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;

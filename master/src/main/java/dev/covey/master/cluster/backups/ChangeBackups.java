@@ -4,16 +4,16 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.BackupSchedule.BucketAccess;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.BackupSchedule.BucketAccess;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.pki.password.PasswordPolicy;
 import java.time.Instant;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public record ChangeBackups(String cluster, Settings settings, StoreSealer seals
 
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override
@@ -65,7 +65,7 @@ public record ChangeBackups(String cluster, Settings settings, StoreSealer seals
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.OWN_CLUSTER, cluster);
         BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), context.now());
         OwnClusterSpec spec = old.spec().with(schedule);
         return CommandPlan.of(

@@ -2,12 +2,11 @@ package dev.covey.master.cluster.backups;
 
 import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.master.platform.operations.RecurringOperation;
-import dev.covey.model.BackupSchedule;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import java.util.Map;
@@ -24,7 +23,7 @@ public final class ScheduledBackups implements RecurringOperation {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.CLUSTER));
+        return Set.of(Key.specPrefix(CoreKinds.CLUSTER));
     }
 
     @Override
@@ -42,7 +41,7 @@ public final class ScheduledBackups implements RecurringOperation {
 
     /** The final backup of a deleted cluster must stay the newest, and must not be pruned. */
     private static boolean isBeingDeleted(Resources resources) {
-        return resources.list(Type.OPERATION).stream()
+        return resources.list(CoreKinds.OPERATION).stream()
                 .filter(each -> each.spec().type().equals(OperationSpec.CLUSTER_DELETE))
                 .flatMap(each -> each.status().stream())
                 .map(OperationStatus::state)

@@ -5,8 +5,9 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.operations.StartOperation;
-import dev.covey.model.BackupSchedule;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.CoreKinds;
 import java.util.Optional;
 
 /**
@@ -23,7 +24,7 @@ public record StartBackup(String id, Optional<String> elsewhere) implements Comm
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override

@@ -6,10 +6,10 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 
@@ -23,7 +23,7 @@ public record AcceptKey(String node, String pin) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.NODE;
+        return CoreKinds.NODE;
     }
 
     @Override
@@ -33,7 +33,7 @@ public record AcceptKey(String node, String pin) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<NodeSpec, NodeStatus> its = context.resources().require(Type.NODE, node);
+        Resource<NodeSpec, NodeStatus> its = context.resources().require(CoreKinds.NODE, node);
         StoreRow row = context.resources()
                 .view()
                 .get(KeyChange.row(node))

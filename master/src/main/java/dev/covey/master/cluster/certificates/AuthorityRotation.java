@@ -1,14 +1,14 @@
 package dev.covey.master.cluster.certificates;
 
 import dev.covey.master.cluster.certificates.ClusterTrust.Anchor;
-import dev.covey.master.cluster.membership.DeleteJoinString;
+import dev.covey.master.cluster.membership.join.DeleteJoinString;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.JoinStringStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.JoinStringStatus;
 import dev.covey.pki.x509.X509Fingerprint;
 import java.util.Arrays;
 import java.util.List;
@@ -100,7 +100,7 @@ public final class AuthorityRotation implements OperationJob {
     /** Deletes all join strings, because they pin the old CA. */
     private void dropJoinStrings(JobContext context) throws InterruptedException {
         List<Resource<JoinStringSpec, JoinStringStatus>> all =
-                context.resources().list(Type.JOIN_STRING);
+                context.resources().list(CoreKinds.JOIN_STRING);
         for (Resource<JoinStringSpec, JoinStringStatus> string : all) {
             dependencies.command(context, string.id(), new DeleteJoinString(string.id()));
         }

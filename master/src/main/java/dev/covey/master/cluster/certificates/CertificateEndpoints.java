@@ -2,6 +2,9 @@ package dev.covey.master.cluster.certificates;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.cluster.certificates.acme.AcmeAccount;
+import dev.covey.master.cluster.certificates.acme.ConfigureAcme;
+import dev.covey.master.cluster.certificates.acme.PublicOrderHistory;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -13,10 +16,10 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
-import dev.covey.model.AcmeSettings;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.cluster.AcmeSettings;
+import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;

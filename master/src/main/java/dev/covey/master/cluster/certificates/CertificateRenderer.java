@@ -2,7 +2,7 @@ package dev.covey.master.cluster.certificates;
 
 import dev.covey.master.cluster.certificates.ObservedCertificates.Item;
 import dev.covey.master.cluster.certificates.ObservedCertificates.Use;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreRow;
 import java.time.Instant;
@@ -26,8 +26,9 @@ public record CertificateRenderer(Resources resources, Instant now) {
                 .forEach(item -> byFingerprint.put(item.fingerprint(), authority(item, true)));
         for (StoreRow row : resources.view().list(ObservedCertificates.PREFIX)) {
             ObservedCertificates held = ObservedCertificates.read(row);
-            boolean gone = resources.get(Type.NODE, row.id()).isEmpty();
-            String name = resources.get(Type.NODE, row.id()).map(n -> n.name()).orElse(held.name());
+            boolean gone = resources.get(CoreKinds.NODE, row.id()).isEmpty();
+            String name =
+                    resources.get(CoreKinds.NODE, row.id()).map(n -> n.name()).orElse(held.name());
             for (Item item : held.items()) {
                 Shown shown =
                         item.use() == Use.AUTHORITY ? authority(item, false) : new Shown(item, row.id(), name, gone);

@@ -2,9 +2,8 @@ package dev.covey.master.cluster.certificates;
 
 import dev.covey.master.cluster.certificates.ObservedCertificates.Item;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -36,7 +35,7 @@ public final class CertificatesController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(ObservedCertificates.PREFIX, Key.statusPrefix(Kind.NODE));
+        return Set.of(ObservedCertificates.PREFIX, Key.statusPrefix(CoreKinds.NODE));
     }
 
     @Override
@@ -61,7 +60,7 @@ public final class CertificatesController implements Controller {
         ObservedCertificates held = ObservedCertificates.of(context.view(), key);
         Instant now = context.time();
         boolean ready = context.resources()
-                .get(Type.NODE, key)
+                .get(CoreKinds.NODE, key)
                 .flatMap(node -> node.status())
                 .filter(status -> status.state() == NodeStatus.State.READY)
                 .isPresent();

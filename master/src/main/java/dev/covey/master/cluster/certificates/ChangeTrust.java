@@ -1,13 +1,15 @@
 package dev.covey.master.cluster.certificates;
 
+import dev.covey.master.cluster.certificates.acme.OwnClusterLookup;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
 import java.util.Optional;
 
 /**
@@ -20,7 +22,7 @@ public record ChangeTrust(Optional<ClusterTrust> before, ClusterTrust next, Stri
 
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override

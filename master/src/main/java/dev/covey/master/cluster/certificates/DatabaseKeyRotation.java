@@ -2,10 +2,10 @@ package dev.covey.master.cluster.certificates;
 
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.runtime.quorum.QuorumView;
@@ -72,7 +72,7 @@ public record DatabaseKeyRotation(RotationDependencies dependencies, Keys keys, 
 
     private List<Resource<NodeSpec, NodeStatus>> masters(JobContext context) {
         QuorumView quorum = dependencies.quorum().view();
-        return context.resources().list(Type.NODE).stream()
+        return context.resources().list(CoreKinds.NODE).stream()
                 .filter(node -> node.spec().master() && quorum.member(node.id()).isPresent())
                 .toList();
     }

@@ -4,7 +4,7 @@ import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -58,7 +58,7 @@ public final class NodeCertificateSessions implements DispatchFeature {
 
     /** Deletes the certificate reports of removed nodes once they have expired. */
     private void forgetCertificates(StoreView view) {
-        Set<String> nodes = Set.copyOf(view.ids(Kind.NODE));
+        Set<String> nodes = Set.copyOf(view.ids(CoreKinds.NODE));
         Instant now = context.dependencies().time().now();
         for (StoreRow row : view.list(ObservedCertificates.PREFIX)) {
             if (!nodes.contains(row.id()) && ObservedCertificates.read(row).isOver(now)) {

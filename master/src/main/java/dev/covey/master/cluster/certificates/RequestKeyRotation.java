@@ -5,10 +5,10 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
@@ -20,7 +20,7 @@ public record RequestKeyRotation(String node) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.NODE;
+        return CoreKinds.NODE;
     }
 
     @Override
@@ -30,7 +30,7 @@ public record RequestKeyRotation(String node) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<NodeSpec, NodeStatus> its = context.resources().require(Type.NODE, node);
+        Resource<NodeSpec, NodeStatus> its = context.resources().require(CoreKinds.NODE, node);
         TransactionBuilder builder = context.newTransaction();
         if (KeyChange.of(context.resources().view(), node).isEmpty()) {
             builder.expect(its.key().specRow(), its.revision());

@@ -4,12 +4,12 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.time.Clock;
@@ -50,7 +50,7 @@ public record RotationDependencies(
     /** Returns whether the operation was cancelled. */
     boolean isCancelled(JobContext context) {
         return context.resources()
-                .get(Type.OPERATION, context.operation())
+                .get(CoreKinds.OPERATION, context.operation())
                 .filter(operation -> operation.spec().cancelled())
                 .isPresent();
     }
@@ -65,7 +65,7 @@ public record RotationDependencies(
 
     /** Returns the nodes that a rotation waits for: those that are ready, and those that are restarting. */
     static List<Resource<NodeSpec, NodeStatus>> ready(JobContext context) {
-        return context.resources().list(Type.NODE).stream()
+        return context.resources().list(CoreKinds.NODE).stream()
                 .filter(node ->
                         node.status().filter(NodeStatus::hasCurrentReports).isPresent())
                 .toList();

@@ -7,11 +7,11 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override
@@ -51,7 +51,7 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
     @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
-        resources.list(Type.OPERATION).stream()
+        resources.list(CoreKinds.OPERATION).stream()
                 .filter(o -> isRotation(o.spec()))
                 .filter(o -> o.status().map(s -> !s.state().ended()).orElse(true))
                 .findFirst()
@@ -61,11 +61,11 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
                             "Rotation '%s' is still under way. Wait until it has ended, or cancel it."
                                     .formatted(other.name()));
                 });
-        Optional<Resource<NodeSpec, NodeStatus>> only = node.map(each -> resources.find(Type.NODE, each));
+        Optional<Resource<NodeSpec, NodeStatus>> only = node.map(each -> resources.find(CoreKinds.NODE, each));
         only.ifPresent(StartRotation::mustBeReady);
         CommandPlan started =
                 new StartOperation(id, type, subject(only), new Parameters(from, only.map(Resource::id))).plan(context);
-        started.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
+        started.builder().expectUnchanged(Key.specPrefix(CoreKinds.OPERATION));
         return started;
     }
 

@@ -1,17 +1,18 @@
 package dev.covey.master.cluster.compromise;
 
-import dev.covey.master.cluster.membership.CompromiseResponse;
 import dev.covey.master.cluster.membership.DeleteNode;
+import dev.covey.master.cluster.membership.nodes.CompromiseResponse;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -50,7 +51,7 @@ public record CompromisePlanner() implements CompromiseResponse {
             if (!plan.last()) {
                 return plan;
             }
-            var node = context.resources().find(Type.NODE, removal.node());
+            var node = context.resources().find(CoreKinds.NODE, removal.node());
             NodeExposure exposure = new NodeExposure(context.resources(), node);
             var parameters = new CompromisedNodeJob.Parameters(
                     exposure.acmeDomains().stream().map(Resource::id).toList(), exposure.manual());
@@ -58,7 +59,7 @@ public record CompromisePlanner() implements CompromiseResponse {
                     .plan(context);
             TransactionBuilder builder = start.builder()
                     .addAll(plan.builder().conditions(), plan.builder().changes())
-                    .expectUnchanged(Key.specPrefix(Kind.LOAD_BALANCER));
+                    .expectUnchanged(Key.specPrefix(ElasticKinds.LOAD_BALANCER));
             exposure.joinStrings().forEach(builder::delete);
             return CommandPlan.of(builder, start.subject(), plan.detail() + ", compromised");
         }

@@ -1,14 +1,15 @@
 package dev.covey.master.cluster.compromise;
 
-import dev.covey.master.cluster.certificates.DomainOrderHistory;
+import dev.covey.master.elastic.domains.DomainOrderHistory;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.StartOperation;
-import dev.covey.model.DomainSpec;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.DomainSpec;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +71,10 @@ public record CompromisedNodeJob(JobCommandRunner steps) implements OperationJob
         job.step();
         String order = UUID.nameUUIDFromBytes(Json.utf8(job.operation() + id)).toString();
         Optional<String> name = job.resources()
-                .get(Type.DOMAIN, id)
+                .get(ElasticKinds.DOMAIN, id)
                 .filter(domain -> domain.spec().acme().isPresent())
                 .map(Resource::name);
-        if (name.isPresent() && job.resources().get(Type.OPERATION, order).isEmpty()) {
+        if (name.isPresent() && job.resources().get(CoreKinds.OPERATION, order).isEmpty()) {
             steps.run(
                     job,
                     id,

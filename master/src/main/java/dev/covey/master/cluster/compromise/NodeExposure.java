@@ -2,22 +2,24 @@ package dev.covey.master.cluster.compromise;
 
 import dev.covey.master.cluster.files.ConfigTree;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
-import dev.covey.master.guests.instances.SecretBindings;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
-import dev.covey.model.DomainSpec;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.JoinStringStatus;
-import dev.covey.model.Kind;
+import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.model.NoStatus;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.SecretSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.JoinStringStatus;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.DomainSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.SecretSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +39,7 @@ record NodeExposure(Resources resources, Resource<NodeSpec, NodeStatus> node) {
 
     /** Returns the join strings that it has used, and which may admit more machines. */
     List<Resource<JoinStringSpec, JoinStringStatus>> joinStrings() {
-        return resources.stream(Type.JOIN_STRING)
+        return resources.stream(CoreKinds.JOIN_STRING)
                 .filter(string -> usedBy(string).contains(node.id()))
                 .toList();
     }
@@ -79,14 +81,14 @@ record NodeExposure(Resources resources, Resource<NodeSpec, NodeStatus> node) {
                 naming("Replace these secrets, and change each in the application that has stored it: %s.", secrets()),
                 naming(
                         "Change these registry logins, with which it may have pulled images: %s.",
-                        resources.stream(Type.SECRET)
+                        resources.stream(GuestKinds.SECRET)
                                 .filter(secret -> hosts && !secret.spec().user().isEmpty())),
                 naming(
                         "Change what is secret in the environment, user data, image and disks of these instances: %s.",
                         instances()),
                 naming(
                         "It had the data of these volumes: %s.",
-                        resources.stream(Type.VOLUME)
+                        resources.stream(GuestKinds.VOLUME)
                                 .filter(volume ->
                                         PlacedVolume.of(resources, volume).involves(node.id()))),
                 naming(
@@ -94,7 +96,7 @@ record NodeExposure(Resources resources, Resource<NodeSpec, NodeStatus> node) {
                         instances().flatMap(instance -> ElasticWorkerSetup.node(resources, instance.id()).stream())),
                 naming(
                         "Replace these backup repositories, whose passphrases and bucket keys it was given: %s.",
-                        resources.stream(Type.REPOSITORY)
+                        resources.stream(GuestKinds.REPOSITORY)
                                 .filter(each -> each.spec().node().isEmpty()
                                         ? hosts
                                         : each.spec().node().equals(node.id()))));
@@ -111,12 +113,12 @@ record NodeExposure(Resources resources, Resource<NodeSpec, NodeStatus> node) {
     private List<Optional<String>> ofAnyNode() {
         return List.of(
                 when(
-                        !resources.view().ids(Kind.USER).isEmpty(),
+                        !resources.view().ids(VpnKinds.USER).isEmpty(),
                         "Its VPN credentials work on no other server, but subscription links that apps sent to it do."
                                 + " Replace those with 'covey user revoke'."),
                 naming(
                         "Imported secrets that it had also work on the other servers of their routes. End them with 'covey user retire-secrets', and replace the certificates of these panels: %s.",
-                        resources.stream(Type.PANEL)),
+                        resources.stream(VpnKinds.PANEL)),
                 when(
                         new ConfigTree(resources.view()).revisionFor(node.id()) > 0,
                         "Change what is secret in the configuration files that it could read, and check"
@@ -126,13 +128,13 @@ record NodeExposure(Resources resources, Resource<NodeSpec, NodeStatus> node) {
                         joinStrings().stream()
                                 .flatMap(string -> usedBy(string).stream())
                                 .filter(id -> !id.equals(node.id()))
-                                .flatMap(id -> resources.get(Type.NODE, id).stream())),
+                                .flatMap(id -> resources.get(CoreKinds.NODE, id).stream())),
                 Optional.of("Covey has no record of instances and load balancers that left it long ago."
                         + " Replace their secrets too."));
     }
 
     private Stream<Resource<InstanceSpec, InstanceStatus>> instances() {
-        return resources.stream(Type.INSTANCE).filter(instance -> runsThere(instance) || hasMovedVia(instance));
+        return resources.stream(GuestKinds.INSTANCE).filter(instance -> runsThere(instance) || hasMovedVia(instance));
     }
 
     private boolean runsThere(Resource<InstanceSpec, InstanceStatus> instance) {
@@ -155,16 +157,16 @@ record NodeExposure(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         return instances()
                 .flatMap(instance -> SecretBindings.ids(instance.spec()).stream())
                 .distinct()
-                .flatMap(id -> resources.get(Type.SECRET, id).stream());
+                .flatMap(id -> resources.get(GuestKinds.SECRET, id).stream());
     }
 
     private Stream<Resource<DomainSpec, NoStatus>> domains() {
-        return resources.stream(Type.LOAD_BALANCER)
+        return resources.stream(ElasticKinds.LOAD_BALANCER)
                 .filter(balancer -> balancer.spec().node().equals(node.id()))
                 .flatMap(balancer -> balancer.spec().domains().stream())
                 .map(served -> served.domain())
                 .distinct()
-                .flatMap(id -> resources.get(Type.DOMAIN, id).stream())
+                .flatMap(id -> resources.get(ElasticKinds.DOMAIN, id).stream())
                 .filter(domain -> domain.spec().certificate().isPresent());
     }
 

@@ -1,21 +1,21 @@
 package dev.covey.master.cluster.deletion;
 
 import dev.covey.master.cluster.backups.BackupJob;
-import dev.covey.master.elastic.DeleteElasticCluster;
+import dev.covey.master.elastic.clusters.DeleteElasticCluster;
 import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.BackupSchedule.BucketAccess;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.ClusterTombstone;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.OperationSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.BackupSchedule.BucketAccess;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.ClusterTombstone;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
@@ -88,7 +88,9 @@ public record ClusterDeletionJob(
                 backup.origin().savedAt(),
                 context.spec().actor(),
                 backup.location(),
-                context.resources().require(Type.NODE, backup.origin().node()).name(),
+                context.resources()
+                        .require(CoreKinds.NODE, backup.origin().node())
+                        .name(),
                 backup.bucket().map(BucketAccess::endpoint).orElse(""),
                 backup.bucket().map(BucketAccess::region).orElse(""));
         commands.run(context, "backup", new RecordDeletion(context.operation(), tombstone, false));
@@ -116,7 +118,7 @@ public record ClusterDeletionJob(
 
     private void commit(JobContext context, ClusterTombstone tombstone) throws InterruptedException {
         context.stage(NODES);
-        context.resources().list(Type.NODE).stream()
+        context.resources().list(CoreKinds.NODE).stream()
                 .filter(node -> metrics.latest(node.id()).isEmpty())
                 .forEach(node -> logUnreached(context, node.name()));
         commands.run(context, "commit", new RecordDeletion(context.operation(), tombstone, true));
@@ -128,7 +130,7 @@ public record ClusterDeletionJob(
     }
 
     private List<String> connectedWorkers(JobContext context) {
-        return context.resources().list(Type.NODE).stream()
+        return context.resources().list(CoreKinds.NODE).stream()
                 .filter(node ->
                         !node.spec().mayVote() && metrics.latest(node.id()).isPresent())
                 .map(Resource::name)
@@ -144,9 +146,8 @@ public record ClusterDeletionJob(
     }
 
     static List<Resource<ClusterSpec, ClusterStatus>> cloudClusters(Resources resources) {
-        return resources.list(Type.CLUSTER).stream()
-                .filter(cluster -> cluster.spec()
-                        .elastic()
+        return resources.list(CoreKinds.CLUSTER).stream()
+                .filter(cluster -> ElasticSpec.of(cluster.spec())
                         .filter(ElasticSpec::runsInCloud)
                         .isPresent())
                 .toList();

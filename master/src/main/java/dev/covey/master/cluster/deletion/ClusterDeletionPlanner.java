@@ -2,9 +2,10 @@ package dev.covey.master.cluster.deletion;
 
 import dev.covey.master.cluster.firewall.StoredFirewall;
 import dev.covey.master.platform.api.PlanView;
-import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +19,10 @@ final class ClusterDeletionPlanner {
     private ClusterDeletionPlanner() {}
 
     static PlanView plan(Resources resources, boolean force) {
-        var nodes = resources.list(Type.NODE);
-        var inbounds = resources.list(Type.INBOUND);
-        var users = resources.stream(Type.USER).limit(MAX_LISTED).toList();
-        var instances = resources.list(Type.INSTANCE);
+        var nodes = resources.list(CoreKinds.NODE);
+        var inbounds = resources.list(VpnKinds.INBOUND);
+        var users = resources.stream(VpnKinds.USER).limit(MAX_LISTED).toList();
+        var instances = resources.list(GuestKinds.INSTANCE);
         var inClouds = ClusterDeletionJob.cloudClusters(resources);
         List<Resource<?, ?>> removes = Stream.of(nodes, inbounds, users, instances, inClouds)
                 .<Resource<?, ?>>flatMap(all -> all.stream().limit(MAX_LISTED))
@@ -40,7 +41,8 @@ final class ClusterDeletionPlanner {
         }
         if (!users.isEmpty() || !inbounds.isEmpty()) {
             effects.add("Inbounds (%d) close, and users (%d) lose access."
-                    .formatted(inbounds.size(), resources.view().ids(Kind.USER).size()));
+                    .formatted(
+                            inbounds.size(), resources.view().ids(VpnKinds.USER).size()));
         }
         if (!instances.isEmpty()) {
             effects.add(

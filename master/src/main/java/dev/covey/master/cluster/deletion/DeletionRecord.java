@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.deletion;
 
-import dev.covey.model.ClusterTombstone;
+import dev.covey.model.cluster.ClusterTombstone;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;

@@ -4,10 +4,10 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterTombstone;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -17,7 +17,7 @@ record RecordDeletion(String operation, ClusterTombstone tombstone, boolean comm
 
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override
@@ -28,12 +28,12 @@ record RecordDeletion(String operation, ClusterTombstone tombstone, boolean comm
     @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
-        if (resources.require(Type.OPERATION, operation).spec().cancelled()) {
+        if (resources.require(CoreKinds.OPERATION, operation).spec().cancelled()) {
             throw CommandPreconditions.conflict("cancelled", "The operation was cancelled.");
         }
         var record = new DeletionRecord(resources.view().incarnation(), operation, tombstone, committed);
         TransactionBuilder builder = context.newTransaction()
-                .expectUnchanged(Key.specPrefix(Kind.OPERATION))
+                .expectUnchanged(Key.specPrefix(CoreKinds.OPERATION))
                 .put(DeletionRecord.ROW, Json.bytes(record));
         return CommandPlan.of(builder, resources.needOwnCluster().key(), "operation " + operation);
     }

@@ -8,11 +8,11 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ record StartClusterDeletion(String id, boolean force, StoreSealer seals) impleme
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override
@@ -74,7 +74,7 @@ record StartClusterDeletion(String id, boolean force, StoreSealer seals) impleme
     }
 
     private static List<String> unreadyNodes(Resources resources) {
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .filter(node -> node.status()
                         .filter(s -> s.state() == NodeStatus.State.READY)
                         .isEmpty())

@@ -5,7 +5,7 @@ import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.master.vpn.subscription.SubscriptionRoute;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.join.AccessTicket;
 import dev.covey.runtime.resource.Resources;
@@ -65,7 +65,7 @@ public record ConsoleGate(
     /** An expired or used join string keeps its ticket while it is stored, so that its holder learns what is wrong. */
     private Stream<String> tickets(String path) {
         if (JOIN_PATHS.matcher(path).matches()) {
-            return local.get().list(Type.JOIN_STRING).stream()
+            return local.get().list(CoreKinds.JOIN_STRING).stream()
                     .map(string -> AccessTicket.forJoining(string.spec().secretHash()));
         }
         return path.equals("/v1/epoch")

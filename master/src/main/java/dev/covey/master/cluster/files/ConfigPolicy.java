@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.files;
 
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.files.ConfigCommand;
 import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.files.ConfigPaths;

@@ -1,9 +1,9 @@
 package dev.covey.master.cluster.files;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.files.ConfigCommand;
 import dev.covey.model.files.ConfigPaths;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.files;
 
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.files.ConfigCommand;
 import dev.covey.model.files.ConfigProtocol;
 import dev.covey.runtime.resource.Resources;
@@ -44,7 +44,7 @@ record ConfigRulesView(List<ConfigRule> items, List<HookStatus> results) {
         Map<Audience, String> fingerprints = new HashMap<>();
         Map<ConfigCommand, Boolean> hasFiles = new HashMap<>();
         List<HookStatus> statuses = new ArrayList<>();
-        for (var node : resources.list(Type.NODE)) {
+        for (var node : resources.list(CoreKinds.NODE)) {
             List<ConfigProtocol.HookResult> results = tree.results(node.id());
             for (ConfigCommand hook : policy.hooks(node)) {
                 if (!hasFiles.computeIfAbsent(
@@ -67,7 +67,7 @@ record ConfigRulesView(List<ConfigRule> items, List<HookStatus> results) {
         }
         statuses.sort(Comparator.comparing(HookStatus::path).thenComparing(HookStatus::node));
         UnaryOperator<String> name =
-                id -> resources.get(Type.NODE, id).map(Resource::name).orElse(id);
+                id -> resources.get(CoreKinds.NODE, id).map(Resource::name).orElse(id);
         return new ConfigRulesView(
                 policy.rules().stream().map(rule -> rule.mapNodes(name)).toList(), statuses);
     }

@@ -2,8 +2,8 @@ package dev.covey.master.cluster.files;
 
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.files.ConfigProtocol;
 import dev.covey.model.json.Json;
@@ -55,7 +55,7 @@ public record ConfigTree(StoreView view) {
      */
     public long revisionFor(String node) {
         long files = revision(HEAD);
-        return files == 0 ? 0 : Math.max(files, revision(new Key(Kind.NODE, node).specRow()));
+        return files == 0 ? 0 : Math.max(files, revision(new Key(CoreKinds.NODE, node).specRow()));
     }
 
     /** Returns the size of the current files. */

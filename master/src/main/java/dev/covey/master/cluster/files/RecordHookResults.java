@@ -4,10 +4,10 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.files.ConfigProtocol;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -20,7 +20,7 @@ record RecordHookResults(Resource<NodeSpec, NodeStatus> node, ConfigProtocol.Rep
 
     @Override
     public Kind kind() {
-        return Kind.NODE;
+        return CoreKinds.NODE;
     }
 
     @Override
@@ -44,10 +44,11 @@ record RecordHookResults(Resource<NodeSpec, NodeStatus> node, ConfigProtocol.Rep
                 .toList();
         TransactionBuilder builder = context.newTransaction();
         if (!results.equals(tree.results(node.id()))) {
-            context.resources().require(Type.NODE, node.id());
+            context.resources().require(CoreKinds.NODE, node.id());
             builder.put(ConfigTree.RESULTS + node.id(), Json.bytes(new ConfigProtocol.Report(results)));
             view.list(ConfigTree.RESULTS).stream()
-                    .filter(row -> context.resources().get(Type.NODE, row.id()).isEmpty())
+                    .filter(row ->
+                            context.resources().get(CoreKinds.NODE, row.id()).isEmpty())
                     .limit(MAX_DROPPED)
                     .forEach(row -> builder.delete(row.key()));
         }

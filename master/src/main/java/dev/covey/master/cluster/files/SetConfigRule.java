@@ -5,7 +5,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Optional;
 record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implements Command {
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override
@@ -47,7 +47,7 @@ record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implement
     /** Returns a node's id. A text with an equals sign selects a label, unless a node has that name. */
     private static String selector(Resources resources, String text) {
         boolean label =
-                text.matches(".+=.*") && resources.named(Type.NODE, text).isEmpty();
-        return label ? text : resources.find(Type.NODE, text).id();
+                text.matches(".+=.*") && resources.named(CoreKinds.NODE, text).isEmpty();
+        return label ? text : resources.find(CoreKinds.NODE, text).id();
     }
 }

@@ -4,7 +4,8 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.files.ConfigWriteRequest;
 import dev.covey.model.json.EnumNames;
@@ -53,7 +54,7 @@ record WriteConfigFile(
 
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override

@@ -6,8 +6,8 @@ import dev.covey.master.cluster.firewall.rules.IpProtocols;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.IntRange;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.resource.Resources;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -49,7 +49,7 @@ record AdministratorSession(String protocol, String node, FirewallEvaluator.Pack
         if (!client.isLoopbackAddress() && inventory.nodeAt(client).isEmpty()) {
             var master = ForwardedHeaders.node(request, resources)
                     .filter(_ -> ForwardedHeaders.is(request))
-                    .orElseGet(() -> resources.require(Type.NODE, self));
+                    .orElseGet(() -> resources.require(CoreKinds.NODE, self));
             InetAddress server = inventory.addressesOf(master.id()).stream()
                     .map(InetAddress::ofLiteral)
                     .filter(client.getClass()::isInstance)

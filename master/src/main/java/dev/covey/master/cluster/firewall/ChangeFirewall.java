@@ -3,8 +3,9 @@ package dev.covey.master.cluster.firewall;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.EventSpec;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.function.Function;
@@ -19,7 +20,7 @@ record ChangeFirewall(String verb, String outcome, Function<FirewallSnapshot, St
         implements Command {
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override

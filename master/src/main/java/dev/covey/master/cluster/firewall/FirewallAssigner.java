@@ -5,7 +5,8 @@ import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.master.platform.dispatch.PlacedItem;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FirewallItem;
 import dev.covey.wire.v1.Item;
@@ -19,7 +20,7 @@ import java.util.Set;
 public final class FirewallAssigner implements DispatchFeature {
     /** The inputs that the dispatcher does not watch for other reasons. */
     private static final List<String> WATCHED =
-            List.of(StoredFirewall.ROW, Key.specPrefix(Kind.JOIN_STRING), Key.specPrefix(Kind.CLUSTER));
+            List.of(StoredFirewall.ROW, Key.specPrefix(CoreKinds.JOIN_STRING), Key.specPrefix(CoreKinds.CLUSTER));
 
     private final DispatchContext context;
     private Set<String> assigned = Set.of();
@@ -53,8 +54,8 @@ public final class FirewallAssigner implements DispatchFeature {
     @Override
     public void changed(Resources resources, List<String> rows) {
         if (!rows.stream()
-                .allMatch(row ->
-                        row.startsWith(Key.specPrefix(Kind.USER)) || row.startsWith(Key.statusPrefix(Kind.USER)))) {
+                .allMatch(row -> row.startsWith(Key.specPrefix(VpnKinds.USER))
+                        || row.startsWith(Key.statusPrefix(VpnKinds.USER)))) {
             invalidate();
         }
     }

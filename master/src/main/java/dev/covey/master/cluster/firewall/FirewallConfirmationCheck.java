@@ -1,9 +1,9 @@
 package dev.covey.master.cluster.firewall;
 
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.wire.v1.FirewallReport;
 import java.util.List;
 import java.util.Map;

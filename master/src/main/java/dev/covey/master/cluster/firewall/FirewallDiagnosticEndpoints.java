@@ -17,10 +17,10 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostLiterals;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.wire.v1.FirewallAction;
 import dev.covey.wire.v1.FirewallReport;
 import dev.covey.wire.v1.FirewallRule;
@@ -124,7 +124,7 @@ record FirewallDiagnosticEndpoints(CommandExecutor executor, FirewallInspector i
     }
 
     private FirewallActivityView activity(ApiCall call, FirewallSnapshot snapshot) {
-        var node = snapshot.resources().find(Type.NODE, call.variable("node"));
+        var node = snapshot.resources().find(CoreKinds.NODE, call.variable("node"));
         FirewallInspector.Reply reply = inspector.ask(List.of(node), true).get(node.id());
         FirewallReport report = reply == null ? FirewallReport.getDefaultInstance() : reply.report();
         Map<String, FirewallCounterView> counters = new LinkedHashMap<>();
@@ -150,8 +150,9 @@ record FirewallDiagnosticEndpoints(CommandExecutor executor, FirewallInspector i
                         .name(),
                 packet.source().getHostAddress(),
                 packet.destination().getHostAddress(),
-                decision.map(found ->
-                        snapshot.resources().require(Type.NODE, found.node()).name()),
+                decision.map(found -> snapshot.resources()
+                        .require(CoreKinds.NODE, found.node())
+                        .name()),
                 decision.map(found -> FirewallRuleView.of(found.rule())));
     }
 

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.firewall;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -26,7 +26,7 @@ public final class FirewallExpiryController implements Controller {
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.rows(StoredFirewall.ROW), ControllerOutput.creation(Kind.EVENT));
+        return Set.of(ControllerOutput.rows(StoredFirewall.ROW), ControllerOutput.creation(CoreKinds.EVENT));
     }
 
     @Override

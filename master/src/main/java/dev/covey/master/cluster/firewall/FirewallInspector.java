@@ -1,12 +1,12 @@
 package dev.covey.master.cluster.firewall;
 
-import dev.covey.master.guests.instances.NodeRequestBroker;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -47,7 +47,7 @@ public final class FirewallInspector {
     }
 
     static List<Resource<NodeSpec, NodeStatus>> nodesByName(Resources resources) {
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .sorted(Comparator.comparing(Resource::name))
                 .toList();
     }

@@ -5,9 +5,9 @@ import dev.covey.master.cluster.firewall.rules.FirewallConfig;
 import dev.covey.master.cluster.firewall.rules.FirewallEvaluator;
 import dev.covey.master.cluster.firewall.rules.FirewallPlanner;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.CoreKinds;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +119,7 @@ final class FirewallProposal {
             throw conflict("firewall_unsafe", blockers.getFirst() + " Use --force to apply the rules anyway.");
         }
         // Refuses rules that are too large for some node.
-        snapshot.resources().view().ids(Kind.NODE).forEach(compiler::compile);
+        snapshot.resources().view().ids(CoreKinds.NODE).forEach(compiler::compile);
         return new StoredFirewall(
                 stored.confirmed(),
                 Optional.of(new StoredFirewall.Pending(version, snapshot.now().plus(timeout))));

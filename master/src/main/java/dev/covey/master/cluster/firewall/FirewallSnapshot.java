@@ -4,13 +4,12 @@ import dev.covey.master.cluster.firewall.rules.FirewallCompiler;
 import dev.covey.master.cluster.firewall.rules.FirewallConfig;
 import dev.covey.master.cluster.firewall.rules.FirewallEvaluator;
 import dev.covey.master.cluster.firewall.rules.FirewallInventory;
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.JoinStringStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.JoinStringStatus;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FirewallItem;
 import dev.covey.wire.v1.FirewallRuleset;
@@ -49,7 +48,7 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
     public Map<String, FirewallItem> assignments() {
         Map<String, FirewallCompiler> compilers = new HashMap<>();
         Map<String, FirewallItem> items = new TreeMap<>();
-        for (String node : resources().view().ids(Kind.NODE)) {
+        for (String node : resources().view().ids(CoreKinds.NODE)) {
             items.put(
                     node,
                     assignment(version -> compilers
@@ -98,7 +97,7 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
                 .findFirst()
                 .orElse(like);
         try {
-            int port = resources().require(Type.NODE, node).spec().ports().https();
+            int port = resources().require(CoreKinds.NODE, node).spec().ports().https();
             return new FirewallEvaluator(inventory, permanent(stored.inForce(now)))
                     .incoming(node, AdministratorSession.tcp(stranger, server, port))
                     .filter(decision -> !decision.accepts())
@@ -127,7 +126,7 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
     }
 
     private List<JoinStringSpec> openJoins() {
-        return resources().list(Type.JOIN_STRING).stream()
+        return resources().list(CoreKinds.JOIN_STRING).stream()
                 .filter(join -> join.status().orElse(JoinStringStatus.NONE).usedBy().stream()
                                 .filter(node -> !isJoining(node))
                                 .count()
@@ -140,7 +139,7 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
     /** A node has not reported its addresses until it has finished joining. */
     private boolean isJoining(String id) {
         return resources()
-                .get(Type.NODE, id)
+                .get(CoreKinds.NODE, id)
                 .filter(node -> node.status()
                         .map(status -> status.state() == NodeStatus.State.JOINING)
                         .orElse(true))

@@ -3,14 +3,14 @@ package dev.covey.master.cluster.fleet;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Kind;
-import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.ClusterTombstone;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.LinkedClusterSpec;
+import dev.covey.model.cluster.RemoteCluster;
 import java.util.Optional;
 
 /** Archives a linked cluster that reports its own deletion, keeping the location of its final backup. */
@@ -18,7 +18,7 @@ record ArchiveDeletedCluster(String cluster, ClusterTombstone tombstone) impleme
 
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override
@@ -28,7 +28,7 @@ record ArchiveDeletedCluster(String cluster, ClusterTombstone tombstone) impleme
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.CLUSTER, cluster);
         RemoteCluster archived = UnlinkCluster.linked(old).archive(Optional.of(tombstone));
         return CommandPlan.of(
                 context.newTransaction().update(old, new LinkedClusterSpec(archived)),

@@ -9,19 +9,18 @@ import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.KindCommand;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostPort;
-import dev.covey.model.Kind;
-import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.LinkedClusterSpec;
+import dev.covey.model.cluster.RemoteCluster;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -81,13 +80,13 @@ public final class ClusterLinkHandler {
     /** Responds with the first password of a cluster that was created from here, and erases it. */
     public ApiResponse showPassword(ApiCall call, String cluster) {
         CommandResult result = executor.execute(
-                call, new KindCommand(Kind.CLUSTER, "password", context -> takePassword(context, cluster)));
+                call, new KindCommand(CoreKinds.CLUSTER, "password", context -> takePassword(context, cluster)));
         String password = result.secret().orElseThrow(ClusterLinkHandler::noPassword);
         return CommandExecutor.withWriteHeaders(ApiResponse.json(new InitialPasswordView(password)), call, result);
     }
 
     private CommandPlan takePassword(CommandContext context, String cluster) {
-        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.CLUSTER, cluster);
         RemoteCluster remote = old.spec().remote().orElseThrow(ClusterLinkHandler::noPassword);
         String password =
                 seals.open(old.key().specRow(), remote.adminPassword().orElseThrow(ClusterLinkHandler::noPassword));

@@ -8,14 +8,14 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.model.ClusterAddresses;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.StableAddress;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterAddresses;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
@@ -72,7 +72,7 @@ public record DiscoveryEndpoints(
     /** Lists the oldest nodes first, so that the answer changes rarely. */
     private ApiResponse show(ApiCall call) {
         ReadResult result = executor.reading(call);
-        List<NodeSpec> nodes = result.resources().list(Type.NODE).stream()
+        List<NodeSpec> nodes = result.resources().list(CoreKinds.NODE).stream()
                 .sorted(Comparator.comparing(node -> node.meta().createdAt()))
                 .map(Resource::spec)
                 .toList();
@@ -94,7 +94,7 @@ public record DiscoveryEndpoints(
                     new Problem.Unauthenticated("This is not the hash of a valid token or session."));
         }
         String active = executor.live().quorum().view().leader().orElse("");
-        Stream<NodeSpec> masters = resources.list(Type.NODE).stream()
+        Stream<NodeSpec> masters = resources.list(CoreKinds.NODE).stream()
                 .sorted(Comparator.comparing(node -> !node.id().equals(active)))
                 .map(Resource::spec)
                 .filter(NodeSpec::master);

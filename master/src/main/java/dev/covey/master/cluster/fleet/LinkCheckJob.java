@@ -3,11 +3,11 @@ package dev.covey.master.cluster.fleet;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.EnumNames;
 import java.util.List;
 
@@ -44,7 +44,7 @@ public final class LinkCheckJob implements OperationJob {
     public String run(JobContext context) throws InterruptedException {
         context.stage(CHECK_STAGE);
         String id = context.parameters(LinkCluster.Parameters.class).cluster();
-        Resource<ClusterSpec, ClusterStatus> cluster = context.resources().require(Type.CLUSTER, id);
+        Resource<ClusterSpec, ClusterStatus> cluster = context.resources().require(CoreKinds.CLUSTER, id);
         LinkedClusterSnapshot snapshot = client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
         context.log("'%s' is %s: %s, %s, %s"
                 .formatted(

@@ -6,19 +6,19 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.StartOperation;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.LinkedClusterSpec;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.RemoteCluster;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public record LinkCluster(
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override
@@ -69,7 +69,7 @@ public record LinkCluster(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        List<Resource<ClusterSpec, ClusterStatus>> all = context.resources().list(Type.CLUSTER);
+        List<Resource<ClusterSpec, ClusterStatus>> all = context.resources().list(CoreKinds.CLUSTER);
         if (all.size() > MOST) {
             throw new ProblemException(new Problem.LimitReached(
                     "too_many_clusters", "The limit of " + MOST + " linked clusters is reached. Forget some first."));
@@ -80,7 +80,7 @@ public record LinkCluster(
         TransactionBuilder builder = new StartOperation(operation, TYPE, name, new Parameters(cluster))
                 .plan(context)
                 .builder();
-        String row = new Key(Kind.CLUSTER, cluster).specRow();
+        String row = new Key(CoreKinds.CLUSTER, cluster).specRow();
         RemoteCluster remote = new RemoteCluster(
                 access.addresses(),
                 access.caDigest(),
@@ -93,7 +93,7 @@ public record LinkCluster(
                 was -> builder.update(was, was.meta().named(name).next(), spec),
                 () -> builder.create(ResourceMeta.first(cluster, name, context.now()), spec));
         return CommandPlan.of(
-                builder, new Key(Kind.OPERATION, operation), "name %s, at %s".formatted(name, access.addresses()));
+                builder, new Key(CoreKinds.OPERATION, operation), "name %s, at %s".formatted(name, access.addresses()));
     }
 
     private static void checkArchived(Resource<ClusterSpec, ClusterStatus> old) {

@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.fleet;
 
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.ClusterStatus.State;
-import dev.covey.model.RemoteCluster;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.ClusterStatus.State;
+import dev.covey.model.cluster.RemoteCluster;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -5,15 +5,15 @@ import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.AccessRole;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
@@ -63,7 +63,7 @@ public final class LinkedClusterPoller {
     }
 
     private void round(TaskRunner tasks) {
-        List<Resource<ClusterSpec, ClusterStatus>> linked = resources.get().list(Type.CLUSTER).stream()
+        List<Resource<ClusterSpec, ClusterStatus>> linked = resources.get().list(CoreKinds.CLUSTER).stream()
                 .filter(c -> c.spec().remote().filter(r -> !r.archived()).isPresent())
                 .toList();
         cache.keep(linked.stream().map(Resource::id).collect(Collectors.toSet()));

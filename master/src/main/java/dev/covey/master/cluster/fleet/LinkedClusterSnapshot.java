@@ -1,11 +1,11 @@
 package dev.covey.master.cluster.fleet;
 
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.ClusterStatus.State;
-import dev.covey.model.ClusterTombstone;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.ClusterStatus.State;
+import dev.covey.model.cluster.ClusterTombstone;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import java.time.Instant;

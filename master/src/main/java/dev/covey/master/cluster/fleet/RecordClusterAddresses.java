@@ -4,13 +4,13 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.ClusterAddresses;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.LinkedClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterAddresses;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.LinkedClusterSpec;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import java.util.OptionalLong;
@@ -20,7 +20,7 @@ record RecordClusterAddresses(String cluster, long revision, ClusterAddresses fo
 
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override
@@ -30,7 +30,7 @@ record RecordClusterAddresses(String cluster, long revision, ClusterAddresses fo
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.CLUSTER, cluster);
         CommandPreconditions.revision(old, OptionalLong.of(revision));
         String digest =
                 X509Fingerprint.of(TrustBundle.parse(found.authorities()).current());

@@ -1,14 +1,14 @@
 package dev.covey.master.cluster.fleet;
 
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.ClusterAddresses;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterTombstone;
-import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterAddresses;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterTombstone;
+import dev.covey.model.cluster.RemoteCluster;
+import dev.covey.model.net.HostPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

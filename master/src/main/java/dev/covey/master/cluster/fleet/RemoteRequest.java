@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.fleet;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.tls.NodeHttpsClient;
 import java.net.UnknownHostException;
 import java.net.http.HttpRequest;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.fleet;
 
-import dev.covey.model.ClusterAddresses;
+import dev.covey.model.cluster.ClusterAddresses;
 import dev.covey.pki.tls.ChainTrustManager;
 import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.MemberPolicy;

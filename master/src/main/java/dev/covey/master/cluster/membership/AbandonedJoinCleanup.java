@@ -1,13 +1,14 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -43,7 +44,7 @@ final class AbandonedJoinCleanup {
     /** Returns a plan that deletes the node. */
     static ReconcilePlan plan(Resource<NodeSpec, NodeStatus> node, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
-        List<Resource<InboundSpec, InboundStatus>> inbounds = context.resources().list(Type.INBOUND).stream()
+        List<Resource<InboundSpec, InboundStatus>> inbounds = context.resources().list(VpnKinds.INBOUND).stream()
                 .filter(i -> i.spec().node().equals(node.id()))
                 .toList();
         inbounds.stream().limit(MAX_INBOUNDS).forEach(builder::delete);
@@ -51,7 +52,7 @@ final class AbandonedJoinCleanup {
             return ReconcilePlan.of(builder, node.name() + " never connected").withRequeueAfter(Duration.ZERO);
         }
         builder.delete(node);
-        context.resources().list(Type.JOIN_STRING).stream()
+        context.resources().list(CoreKinds.JOIN_STRING).stream()
                 .filter(s ->
                         s.status().filter(u -> u.usedBy().contains(node.id())).isPresent())
                 .forEach(s -> builder.status(s.key(), s.status().orElseThrow().without(node.id())));

@@ -4,16 +4,16 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.HostLiterals;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 
@@ -26,7 +26,7 @@ public record ChangeNode(String node, NodeInput input) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.NODE;
+        return CoreKinds.NODE;
     }
 
     @Override
@@ -36,7 +36,7 @@ public record ChangeNode(String node, NodeInput input) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<NodeSpec, NodeStatus> old = context.resources().find(Type.NODE, node);
+        Resource<NodeSpec, NodeStatus> old = context.resources().find(CoreKinds.NODE, node);
         CommandPreconditions.unlocked(context.resources());
         List<String> observed = ObservedAddresses.of(context.resources().view(), old.id());
         NodeSpec spec = translated(old.spec(), input.of(old.spec()), observed);
@@ -53,7 +53,7 @@ public record ChangeNode(String node, NodeInput input) implements Command {
             builder.update(old, next.next(), spec);
         }
         if (!spec.links().equals(old.spec().links())) {
-            builder.expectUnchanged(Key.specPrefix(Kind.NODE));
+            builder.expectUnchanged(Key.specPrefix(CoreKinds.NODE));
         }
         String purposes = input.purposes()
                 .map(set -> ", purposes " + NodeInputParser.purposeNames(set))

@@ -5,18 +5,21 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.BalancerDrain.Phase;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.BalancerDrain.Phase;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -41,7 +44,7 @@ public record DeleteNode(String node, OptionalLong revision, boolean abandon) im
 
     @Override
     public Kind kind() {
-        return Kind.NODE;
+        return CoreKinds.NODE;
     }
 
     @Override
@@ -52,7 +55,7 @@ public record DeleteNode(String node, OptionalLong revision, boolean abandon) im
     @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
-        Resource<NodeSpec, NodeStatus> old = resources.find(Type.NODE, node);
+        Resource<NodeSpec, NodeStatus> old = resources.find(CoreKinds.NODE, node);
         CommandPreconditions.revision(old, revision);
         check(resources, old, "");
         if (!abandon) {
@@ -69,10 +72,10 @@ public record DeleteNode(String node, OptionalLong revision, boolean abandon) im
             return CommandPlan.of(builder, old.key(), detail).partial();
         }
         builder.delete(old)
-                .expectUnchanged(Key.specPrefix(Kind.INBOUND))
-                .expectUnchanged(Key.statusPrefix(Kind.INSTANCE))
-                .expectUnchanged(Key.specPrefix(Kind.VOLUME))
-                .expectUnchanged(Key.specPrefix(Kind.NODE));
+                .expectUnchanged(Key.specPrefix(VpnKinds.INBOUND))
+                .expectUnchanged(Key.statusPrefix(GuestKinds.INSTANCE))
+                .expectUnchanged(Key.specPrefix(GuestKinds.VOLUME))
+                .expectUnchanged(Key.specPrefix(CoreKinds.NODE));
         return CommandPlan.of(builder, old.key(), detail);
     }
 
@@ -84,7 +87,7 @@ public record DeleteNode(String node, OptionalLong revision, boolean abandon) im
     public static void check(Resources resources, Resource<NodeSpec, NodeStatus> node, String operation) {
         CommandPreconditions.unlocked(resources, operation);
         boolean another =
-                resources.list(Type.NODE).stream().anyMatch(n -> n.spec().master() && !n.id().equals(node.id()));
+                resources.list(CoreKinds.NODE).stream().anyMatch(n -> n.spec().master() && !n.id().equals(node.id()));
         if (node.spec().master() && !another) {
             throw CommandPreconditions.conflict(
                     "last_master", "'" + node.name() + "' is the last master. Join another master first.");
@@ -95,7 +98,7 @@ public record DeleteNode(String node, OptionalLong revision, boolean abandon) im
     public static void checkEmpty(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         checkNoInstances(resources, node);
         checkNoVolumes(resources, node);
-        boolean draining = resources.list(Type.LOAD_BALANCER).stream()
+        boolean draining = resources.list(ElasticKinds.LOAD_BALANCER).stream()
                 .map(Resource::spec)
                 .filter(balancer -> balancer.node().equals(node.id()))
                 .anyMatch(b -> b.isIn(Phase.WITHDRAWN) || b.isIn(Phase.CLOSING));
@@ -115,7 +118,7 @@ public record DeleteNode(String node, OptionalLong revision, boolean abandon) im
      * move when the node is drained.
      */
     private static void checkNoInstances(Resources resources, Resource<NodeSpec, NodeStatus> node) {
-        List<Resource<InstanceSpec, InstanceStatus>> all = resources.list(Type.INSTANCE).stream()
+        List<Resource<InstanceSpec, InstanceStatus>> all = resources.list(GuestKinds.INSTANCE).stream()
                 .filter(i -> i.status().filter(s -> s.node().equals(node.id())).isPresent())
                 .toList();
         List<String> guests = all.stream()
@@ -139,7 +142,7 @@ public record DeleteNode(String node, OptionalLong revision, boolean abandon) im
 
     /** Rejects a node that has the only current copy of a volume. */
     private static void checkNoVolumes(Resources resources, Resource<NodeSpec, NodeStatus> node) {
-        List<String> names = resources.list(Type.VOLUME).stream()
+        List<String> names = resources.list(GuestKinds.VOLUME).stream()
                 .map(volume -> PlacedVolume.of(resources, volume))
                 .filter(volume -> volume.location().node().equals(node.id()) && !volume.isShared())
                 .map(PlacedVolume::name)
@@ -155,7 +158,7 @@ public record DeleteNode(String node, OptionalLong revision, boolean abandon) im
 
     /** The inbounds that go with a node. */
     public static List<Resource<InboundSpec, InboundStatus>> inbounds(Resources resources, String node) {
-        return resources.list(Type.INBOUND).stream()
+        return resources.list(VpnKinds.INBOUND).stream()
                 .filter(i -> i.spec().node().equals(node))
                 .toList();
     }

@@ -6,10 +6,10 @@ import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.master.platform.dispatch.ReportAlarms;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.PlannedAbsence;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.PlannedAbsence;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.wire.v1.AbsenceKind;
@@ -53,12 +53,12 @@ public final class MemberSessions implements DispatchFeature {
 
     @Override
     public List<String> watched() {
-        return List.of(Key.specPrefix(Kind.NODE), Key.statusPrefix(Kind.NODE));
+        return List.of(Key.specPrefix(CoreKinds.NODE), Key.statusPrefix(CoreKinds.NODE));
     }
 
     @Override
     public void itemsLoaded(Resources resources) {
-        Set<String> nodes = Set.copyOf(resources.view().ids(Kind.NODE));
+        Set<String> nodes = Set.copyOf(resources.view().ids(CoreKinds.NODE));
         Stream.of(ObservedNode.PREFIX, HostUsage.PREFIX)
                 .flatMap(prefix -> resources.view().list(prefix).stream())
                 .filter(row -> !nodes.contains(row.id()))

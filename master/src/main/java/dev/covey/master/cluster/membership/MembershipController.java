@@ -1,19 +1,19 @@
 package dev.covey.master.cluster.membership;
 
 import dev.covey.master.platform.metrics.NodeLiveness;
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
-import dev.covey.model.HostAlert;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.NodeStatus.State;
-import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.PlannedAbsence;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.nodes.HostAlert;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.NodeStatus.State;
+import dev.covey.model.cluster.nodes.PlannedAbsence;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -71,21 +71,21 @@ public final class MembershipController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.NODE), ObservedNode.PREFIX);
+        return Set.of(Key.specPrefix(CoreKinds.NODE), ObservedNode.PREFIX);
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
         return Set.of(
-                ControllerOutput.status(Kind.NODE),
-                ControllerOutput.removal(Kind.NODE),
-                ControllerOutput.removal(Kind.INBOUND),
-                ControllerOutput.status(Kind.JOIN_STRING));
+                ControllerOutput.status(CoreKinds.NODE),
+                ControllerOutput.removal(CoreKinds.NODE),
+                ControllerOutput.removal(VpnKinds.INBOUND),
+                ControllerOutput.status(CoreKinds.JOIN_STRING));
     }
 
     @Override
     public Collection<String> keys(Resources resources) {
-        return resources.view().ids(Kind.NODE);
+        return resources.view().ids(CoreKinds.NODE);
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class MembershipController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        Optional<Resource<NodeSpec, NodeStatus>> node = context.resources().get(Type.NODE, key);
+        Optional<Resource<NodeSpec, NodeStatus>> node = context.resources().get(CoreKinds.NODE, key);
         if (node.isEmpty() || state(node.get()) == State.REMOVED) {
             return ReconcilePlan.NOTHING;
         }

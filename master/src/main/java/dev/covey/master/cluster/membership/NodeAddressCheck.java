@@ -1,18 +1,18 @@
 package dev.covey.master.cluster.membership;
 
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
 
 /** Refuses addresses at which a node could not be reached. */
-final class NodeAddressCheck {
+public final class NodeAddressCheck {
 
     private NodeAddressCheck() {}
 
@@ -21,8 +21,8 @@ final class NodeAddressCheck {
      *
      * @param self id of the node being checked
      */
-    static void mustBeFree(Resources resources, String self, NodeSpec wanted) {
-        for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
+    public static void mustBeFree(Resources resources, String self, NodeSpec wanted) {
+        for (Resource<NodeSpec, NodeStatus> node : resources.list(CoreKinds.NODE)) {
             boolean apart = node.id().equals(self)
                     || node.spec().ports().agents() != wanted.ports().agents();
             Optional<NodeLink> shared = apart ? Optional.empty() : shared(wanted, node.spec());
@@ -38,7 +38,7 @@ final class NodeAddressCheck {
 
     /** Rejects a move to loopback in a cluster that has other machines. */
     static void mustNotMoveToLoopback(Resources resources, Resource<NodeSpec, NodeStatus> node, NodeSpec wanted) {
-        boolean remote = resources.list(Type.NODE).stream()
+        boolean remote = resources.list(CoreKinds.NODE).stream()
                 .anyMatch(other -> !other.id().equals(node.id())
                         && !HostLiterals.isLoopback(other.spec().address()));
         if (remote
@@ -52,13 +52,13 @@ final class NodeAddressCheck {
     }
 
     /** Rejects a master that some node cannot dial, because one has only IPv4 and the other IPv6. */
-    static void mustServeAllNodes(Resources resources, String name, NodeSpec master) {
+    public static void mustServeAllNodes(Resources resources, String name, NodeSpec master) {
         List<String> offered =
                 master.links().stream().flatMap(link -> link.hosts().stream()).toList();
         if (offered.stream().anyMatch(host -> HostLiterals.parse(host).isEmpty())) {
             return; // a host name may have addresses of both families
         }
-        for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
+        for (Resource<NodeSpec, NodeStatus> node : resources.list(CoreKinds.NODE)) {
             List<String> own = ObservedAddresses.of(resources.view(), node.id());
             if (!own.isEmpty() && own.stream().noneMatch(host -> hasFamily(offered, host))) {
                 throw CommandPreconditions.conflict(

@@ -4,17 +4,19 @@ import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
-import dev.covey.model.ExposureSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.StableAddress;
-import dev.covey.model.Type;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.ExposureSettings;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.net.VirtualIp;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.NodeAddress;
@@ -132,7 +134,8 @@ public final class NodeAddresses implements DispatchFeature {
 
     /** Returns whether a change of this row can change the list. */
     private static boolean dependOn(String row) {
-        return Stream.of(Kind.NODE, Kind.INBOUND, Kind.LOAD_BALANCER, Kind.CLUSTER, Kind.PANEL)
+        return Stream.of(
+                        CoreKinds.NODE, VpnKinds.INBOUND, ElasticKinds.LOAD_BALANCER, CoreKinds.CLUSTER, VpnKinds.PANEL)
                 .anyMatch(kind -> row.startsWith(Key.specPrefix(kind)));
     }
 
@@ -140,12 +143,12 @@ public final class NodeAddresses implements DispatchFeature {
     public static List<NodeAddress> of(Resources resources, PublicPorts furtherPorts) {
         Map<String, Set<Integer>> byNode = new HashMap<>();
         resources
-                .list(Type.INBOUND)
+                .list(VpnKinds.INBOUND)
                 .forEach(each ->
                         ports(byNode, each.spec().node()).add(each.spec().port()));
         Map<String, Set<Integer>> balancersByNode = new HashMap<>();
         Map<String, Set<Integer>> balancersByHost = new HashMap<>();
-        for (Resource<LoadBalancerSpec, NoStatus> balancer : resources.list(Type.LOAD_BALANCER)) {
+        for (Resource<LoadBalancerSpec, NoStatus> balancer : resources.list(ElasticKinds.LOAD_BALANCER)) {
             List<Integer> bound = boundPorts(resources, balancer);
             ports(balancersByNode, balancer.spec().node()).addAll(bound);
             String floating = balancer.spec().listener().floatingAddress();
@@ -160,7 +163,7 @@ public final class NodeAddresses implements DispatchFeature {
                 .map(VirtualIp::address);
         ExposureSettings exposure = resources.exposure();
         Map<String, Set<Integer>> byHost = new TreeMap<>();
-        for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
+        for (Resource<NodeSpec, NodeStatus> node : resources.list(CoreKinds.NODE)) {
             Set<Integer> open = ports(byNode, node.id());
             open.add(node.spec().ports().https());
             open.addAll(furtherPorts.of(resources, node));

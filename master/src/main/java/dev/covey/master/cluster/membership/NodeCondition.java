@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.model.HostAlert;
-import dev.covey.model.NodeStatus.State;
-import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.nodes.HostAlert;
+import dev.covey.model.cluster.nodes.NodeStatus.State;
 import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;

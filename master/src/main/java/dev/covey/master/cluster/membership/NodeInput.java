@@ -1,9 +1,9 @@
 package dev.covey.master.cluster.membership;
 
 import dev.covey.master.platform.command.LabelPatch;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +53,7 @@ public record NodeInput(
                 labels);
     }
 
-    NodeSpec of(NodeSpec was) {
+    public NodeSpec of(NodeSpec was) {
         NodeSpec now = new NodeSpec(
                 was.roles(),
                 zone.orElse(was.zone()),

@@ -3,11 +3,11 @@ package dev.covey.master.cluster.membership;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeRole;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class NodeInputParser {
     }
 
     /** The links of a node. */
-    static List<NodeLink> links(List<NodeLinkRequest> links) {
+    public static List<NodeLink> links(List<NodeLinkRequest> links) {
         return links.stream().map(NodeInputParser::link).toList();
     }
 
@@ -67,7 +67,7 @@ public final class NodeInputParser {
     private static final String ROLES = "worker, master, master,worker, witness or observer";
 
     /** One of {@link #ROLES}; an observer is a master, too. */
-    static Set<NodeRole> roles(Optional<String> roleNames) {
+    public static Set<NodeRole> roles(Optional<String> roleNames) {
         Set<NodeRole> roles = EnumSet.noneOf(NodeRole.class);
         for (String word : roleNames.orElse("worker").split(",", -1)) {
             Optional<NodeRole> role = Arrays.stream(NodeRole.values())
@@ -84,7 +84,7 @@ public final class NodeInputParser {
     }
 
     /** Formats roles; the inverse of {@link #roles}. */
-    static String roleNames(Set<NodeRole> roles) {
+    public static String roleNames(Set<NodeRole> roles) {
         return roles.stream()
                 .sorted()
                 .map(r -> r.name().toLowerCase(Locale.ROOT))
@@ -92,7 +92,7 @@ public final class NodeInputParser {
     }
 
     /** Formats purposes, separated by commas. */
-    static String purposeNames(Set<NodePurpose> purposes) {
+    public static String purposeNames(Set<NodePurpose> purposes) {
         return purposes.stream().sorted().map(NodePurpose::word).collect(Collectors.joining(","));
     }
 
@@ -105,7 +105,7 @@ public final class NodeInputParser {
      * @param local The address of its interface, behind NAT.
      * @param ipv6 The IPv6 address of the same interface.
      */
-    record NodeLinkRequest(
+    public record NodeLinkRequest(
             @IntRange(min = 0, max = NodeLink.LAST) Optional<Integer> number,
             String address,
             @IntRange(min = 0, max = 255) Optional<Integer> priority,

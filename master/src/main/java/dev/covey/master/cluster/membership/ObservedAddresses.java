@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.model.HostLiterals;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.net.InetAddress;

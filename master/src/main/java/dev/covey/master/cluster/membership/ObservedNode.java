@@ -3,11 +3,11 @@ package dev.covey.master.cluster.membership;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.model.DisplayNames;
-import dev.covey.model.HostAlert;
-import dev.covey.model.MachineSettings;
-import dev.covey.model.PlannedAbsence;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.nodes.HostAlert;
+import dev.covey.model.cluster.nodes.PlannedAbsence;
+import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -113,7 +113,7 @@ public record ObservedNode(
     }
 
     /** Returns why a node has too little memory to become a master, or empty if it has enough. */
-    static Optional<Problem> tooSmall(StoreView view, Resource<?, ?> node) {
+    public static Optional<Problem> tooSmall(StoreView view, Resource<?, ?> node) {
         return storeCapacity(view, node).flatMap(capacity -> capacity.tooSmallFor(view));
     }
 

@@ -3,19 +3,20 @@ package dev.covey.master.cluster.membership;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.BalancerDrain.Phase;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.BalancerDrain.Phase;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ record PurposeRemovalCheck(Resources resources, Resource<NodeSpec, NodeStatus> n
 
     /** The rows with which controllers give work to a worker. Commands take turns with this one. */
     private static final List<String> PLACEMENTS =
-            List.of(Key.statusPrefix(Kind.INSTANCE), Key.specPrefix(Kind.LOAD_BALANCER));
+            List.of(Key.statusPrefix(GuestKinds.INSTANCE), Key.specPrefix(ElasticKinds.LOAD_BALANCER));
 
     /** Checks the purposes that the node is to have, and makes the transaction fail if it gets work meanwhile. */
     void check(Set<NodePurpose> wanted, TransactionBuilder builder) {
@@ -67,18 +68,18 @@ record PurposeRemovalCheck(Resources resources, Resource<NodeSpec, NodeStatus> n
         List<Resource<?, ?>> work = new ArrayList<>();
         switch (purpose) {
             case VPN ->
-                resources.stream(Type.INBOUND)
+                resources.stream(VpnKinds.INBOUND)
                         .filter(inbound -> inbound.spec().passes(node.id()))
                         .forEach(work::add);
             case INSTANCES -> {
-                resources.stream(Type.INSTANCE).filter(this::hasInstance).forEach(work::add);
-                resources.stream(Type.VOLUME).filter(this::hasVolume).forEach(work::add);
-                resources.stream(Type.REPOSITORY)
+                resources.stream(GuestKinds.INSTANCE).filter(this::hasInstance).forEach(work::add);
+                resources.stream(GuestKinds.VOLUME).filter(this::hasVolume).forEach(work::add);
+                resources.stream(GuestKinds.REPOSITORY)
                         .filter(repository -> repository.spec().node().equals(node.id()))
                         .forEach(work::add);
             }
             case BALANCER -> {
-                resources.stream(Type.LOAD_BALANCER)
+                resources.stream(ElasticKinds.LOAD_BALANCER)
                         .filter(balancer -> balancer.spec().node().equals(node.id())
                                 && !balancer.spec().isIn(Phase.STOPPED))
                         .forEach(work::add);

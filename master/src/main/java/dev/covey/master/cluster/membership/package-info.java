@@ -1,4 +1,4 @@
-/** Nodes: joining, liveness, role changes, master swaps and removal. */
+/** Nodes: their sessions, liveness, addresses and removal. The packages below add joining and changes of role. */
 @NullMarked
 package dev.covey.master.cluster.membership;
 

@@ -3,23 +3,26 @@ package dev.covey.master.cluster.monitoring;
 import dev.covey.master.cluster.backups.BackupHistory;
 import dev.covey.master.cluster.certificates.CertificateRenderer;
 import dev.covey.master.cluster.certificates.CertificateValidity;
-import dev.covey.master.cluster.certificates.PublicCertificate;
+import dev.covey.master.cluster.certificates.acme.PublicCertificate;
 import dev.covey.master.cluster.files.ConfigTree;
 import dev.covey.master.cluster.firewall.StoredFirewall;
 import dev.covey.master.cluster.fleet.LinkOfClusterView;
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
 import dev.covey.master.cluster.notifications.NotificationController;
-import dev.covey.master.elastic.DomainView;
+import dev.covey.master.elastic.domains.DomainView;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.metrics.MetricsPage;
 import dev.covey.master.platform.version.FeatureLevel;
-import dev.covey.master.vpn.InboundView;
-import dev.covey.model.ClusterStatus;
+import dev.covey.master.vpn.inbounds.InboundView;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.Type;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.quorum.FaultTolerance;
@@ -32,7 +35,7 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 
 /** Adds the metrics of the cluster itself to a page: its state, quorum, certificates, backups and operations. */
-record ClusterCollector(MetricsPage page, ViewContext views, LinkedClusterCache linked) {
+public record ClusterCollector(MetricsPage page, ViewContext views, LinkedClusterCache linked) {
     void collect() {
         Resources resources = views.resources();
         resources.ownCluster().flatMap(cluster -> cluster.status()).ifPresent(this::status);
@@ -42,12 +45,12 @@ record ClusterCollector(MetricsPage page, ViewContext views, LinkedClusterCache 
         backups(BackupHistory.of(resources));
         operations(resources);
         linkedClusters(resources);
-        for (Kind kind : Kind.values()) {
+        for (Kind kind : KindCatalog.ALL) {
             page.add("covey_resources", "Stored resources.", count(resources.view(), kind), "kind", kind.plural());
         }
     }
 
-    static int count(StoreView view, Kind kind) {
+    public static int count(StoreView view, Kind kind) {
         return view.keys().list(KeyRange.prefix(Bytes.of(Key.specPrefix(kind)))).size();
     }
 
@@ -100,12 +103,12 @@ record ClusterCollector(MetricsPage page, ViewContext views, LinkedClusterCache 
         PublicCertificate.of(resources.view())
                 .ifPresent(held -> ends.put(
                         List.of("acme", ""), held.certificate().getNotAfter().toInstant()));
-        for (var domain : resources.list(Type.DOMAIN)) {
+        for (var domain : resources.list(ElasticKinds.DOMAIN)) {
             DomainView.of(domain, domain.spec(), views)
                     .expiresAt()
                     .ifPresent(end -> ends.put(List.of("domain", domain.name()), end));
         }
-        for (var inbound : resources.list(Type.INBOUND)) {
+        for (var inbound : resources.list(VpnKinds.INBOUND)) {
             InboundView.of(inbound, inbound.spec(), views)
                     .certificateExpiresAt()
                     .ifPresent(end -> ends.put(List.of("inbound", inbound.name()), end));
@@ -137,7 +140,7 @@ record ClusterCollector(MetricsPage page, ViewContext views, LinkedClusterCache 
     }
 
     private void operations(Resources resources) {
-        for (var operation : resources.list(Type.OPERATION)) {
+        for (var operation : resources.list(CoreKinds.OPERATION)) {
             page.state(
                     "covey_operations",
                     "Operations that the cluster still remembers.",
@@ -148,7 +151,7 @@ record ClusterCollector(MetricsPage page, ViewContext views, LinkedClusterCache 
     }
 
     private void linkedClusters(Resources resources) {
-        for (var cluster : resources.list(Type.CLUSTER)) {
+        for (var cluster : resources.list(CoreKinds.CLUSTER)) {
             cluster.spec()
                     .remote()
                     .map(remote -> LinkOfClusterView.status(remote, linked.of(cluster.id())))

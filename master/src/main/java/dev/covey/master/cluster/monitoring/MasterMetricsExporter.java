@@ -1,11 +1,15 @@
 package dev.covey.master.cluster.monitoring;
 
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
+import dev.covey.master.elastic.ElasticCollector;
+import dev.covey.master.guests.GuestCollector;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.master.platform.metrics.MetricsPage;
+import dev.covey.master.vpn.UserStateCounts;
+import dev.covey.master.vpn.VpnCollector;
 import dev.covey.runtime.store.StoreView;
 
 /**

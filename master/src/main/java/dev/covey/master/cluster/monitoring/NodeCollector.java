@@ -6,12 +6,12 @@ import dev.covey.master.platform.metrics.MachineUsage;
 import dev.covey.master.platform.metrics.MetricsPage;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.metrics.TrafficTotals;
-import dev.covey.model.HostAlert;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.HostAlert;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.EnumNames;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /** Adds the state, load and links of every node to a page. */
 record NodeCollector(MetricsPage page, ViewContext views) {
     void collect() {
-        for (var node : views.resources().list(Type.NODE)) {
+        for (var node : views.resources().list(CoreKinds.NODE)) {
             state(node);
             views.metrics().latest(node.id()).ifPresent(sample -> load(node.name(), sample));
             views.quorum()
@@ -83,7 +83,7 @@ record NodeCollector(MetricsPage page, ViewContext views) {
 
     /** Takes the labels from the stored links, so that a node cannot make any up. */
     private void link(String node, NodeMetrics.LinkMetrics report) {
-        views.resources().get(Type.NODE, report.master()).ifPresent(master -> {
+        views.resources().get(CoreKinds.NODE, report.master()).ifPresent(master -> {
             for (NodeLink link : master.spec().links()) {
                 if (link.address().equals(report.address())) {
                     String[] labels = {"node", node, "master", master.name(), "link", String.valueOf(link.number())};

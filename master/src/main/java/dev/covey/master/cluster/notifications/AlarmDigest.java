@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.EventSpec;
 import dev.covey.model.NoStatus;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.json.EnumNames;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,12 +1,12 @@
 package dev.covey.master.cluster.notifications;
 
 import dev.covey.master.platform.command.SecretUnsealer;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.MailSettings;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.MailSettings;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;

@@ -2,8 +2,8 @@ package dev.covey.master.cluster.notifications;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
-import dev.covey.model.EventSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.EventSpec;
 
 /** An event as the API returns it. */
 public record EventView(

@@ -1,9 +1,9 @@
 package dev.covey.master.cluster.notifications;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.MailSettings;
-import dev.covey.model.MailSettings.Security;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.cluster.MailSettings;
+import dev.covey.model.cluster.MailSettings.Security;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.MailSettings;
+import dev.covey.model.cluster.MailSettings;
 import java.util.List;
 
 /** The email settings as the API returns them, without the password. */

@@ -1,15 +1,15 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.AuditSpec;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WebhookSettings;
+import dev.covey.model.cluster.AuditSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Effect;
 import dev.covey.runtime.control.ReconcileContext;
@@ -42,7 +42,7 @@ record NotificationChannel(
     /** Emails alarms. It waits after the first one, so that related alarms share an email. */
     static final NotificationChannel MAIL = new NotificationChannel(
             "alarms",
-            Kind.EVENT,
+            CoreKinds.EVENT,
             resources -> settings(resources).flatMap(OwnClusterSpec::mail).map(_ -> Severity.ALARM),
             new Pacing(Duration.ofSeconds(10), Integer.MAX_VALUE, Duration.ofMinutes(15), seconds(300)),
             new EventSpec(Severity.WARNING, "mail_failed", "", "Alarms cannot be mailed."),
@@ -51,7 +51,7 @@ record NotificationChannel(
     /** Posts events to the webhook one by one. */
     static final NotificationChannel WEBHOOK = new NotificationChannel(
             "webhook",
-            Kind.EVENT,
+            CoreKinds.EVENT,
             resources -> settings(resources).flatMap(OwnClusterSpec::webhook).map(WebhookSettings::severity),
             new Pacing(Duration.ZERO, 1, Duration.ZERO, seconds(10, 60, 300, 1800)),
             new EventSpec(Severity.WARNING, "webhook_failed", "", "Cannot deliver an event to the webhook."),
@@ -60,7 +60,7 @@ record NotificationChannel(
     /** Posts the audit log to the webhook, entry by entry. */
     static final NotificationChannel AUDIT = new NotificationChannel(
             "audit",
-            Kind.AUDIT,
+            CoreKinds.AUDIT,
             resources -> settings(resources)
                     .flatMap(OwnClusterSpec::webhook)
                     .filter(WebhookSettings::audit)
@@ -72,7 +72,7 @@ record NotificationChannel(
     /** Sends the audit log to the syslog server. */
     static final NotificationChannel SYSLOG = new NotificationChannel(
             "syslog",
-            Kind.AUDIT,
+            CoreKinds.AUDIT,
             resources -> SyslogTarget.of(resources.view()).map(_ -> Severity.NOTICE),
             new Pacing(Duration.ZERO, 100, Duration.ZERO, seconds(10, 60)),
             new EventSpec(Severity.WARNING, "syslog_failed", "", "Cannot deliver the audit log to syslog."),
@@ -100,16 +100,16 @@ record NotificationChannel(
 
     /** Returns an entry of its source as an event. */
     Optional<Resource<EventSpec, NoStatus>> read(Resources resources, String id) {
-        return source == Kind.EVENT
-                ? resources.get(Type.EVENT, id)
-                : resources.get(Type.AUDIT, id).map(NotificationChannel::asEvent);
+        return source == CoreKinds.EVENT
+                ? resources.get(CoreKinds.EVENT, id)
+                : resources.get(CoreKinds.AUDIT, id).map(NotificationChannel::asEvent);
     }
 
     private static Resource<EventSpec, NoStatus> asEvent(Resource<AuditSpec, NoStatus> entry) {
         AuditSpec line = entry.spec();
         String text = "%s: %s".formatted(line.actor(), line.detail());
         var event = new EventSpec(Severity.NOTICE, "audit." + line.action(), line.subject(), text);
-        return new Resource<>(Kind.EVENT, entry.meta(), event, Optional.empty(), entry.revision());
+        return new Resource<>(CoreKinds.EVENT, entry.meta(), event, Optional.empty(), entry.revision());
     }
 
     /**

@@ -1,11 +1,11 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -90,7 +90,7 @@ public final class NotificationController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(source, Key.specPrefix(Kind.CLUSTER), SyslogTarget.ROW);
+        return Set.of(source, Key.specPrefix(CoreKinds.CLUSTER), SyslogTarget.ROW);
     }
 
     @Override

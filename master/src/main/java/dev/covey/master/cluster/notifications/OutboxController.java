@@ -2,9 +2,9 @@ package dev.covey.master.cluster.notifications;
 
 import static dev.covey.master.cluster.notifications.WebhookOutbox.PREFIX;
 
-import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -38,7 +38,7 @@ public final class OutboxController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(PREFIX, ROW, Key.specPrefix(Kind.CLUSTER));
+        return Set.of(PREFIX, ROW, Key.specPrefix(CoreKinds.CLUSTER));
     }
 
     @Override

@@ -5,12 +5,12 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.MailSettings;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.MailSettings;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,7 +27,7 @@ public record SetMail(String cluster, OptionalLong revision, Optional<MailInput>
 
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override
@@ -37,7 +37,7 @@ public record SetMail(String cluster, OptionalLong revision, Optional<MailInput>
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.OWN_CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         Optional<MailSettings> before = old.spec().mail();
         Optional<MailSettings> mail =

@@ -5,13 +5,13 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Kind;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WebhookSettings;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,7 +38,7 @@ public record SetWebhook(
 
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override
@@ -48,7 +48,7 @@ public record SetWebhook(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.OWN_CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         Optional<WebhookSettings> webhook = target.map(t -> new WebhookSettings(
                 t.host(), seals.seal(old.key().specRow(), t.sealable()), severity, audit, Optional.of(users)));

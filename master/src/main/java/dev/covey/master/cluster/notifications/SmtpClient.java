@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.notifications;
 
 import dev.covey.master.platform.outbound.OutboundPolicy;
-import dev.covey.model.MailSettings;
-import dev.covey.model.MailSettings.Security;
+import dev.covey.model.cluster.MailSettings;
+import dev.covey.model.cluster.MailSettings.Security;
 import jakarta.activation.DataHandler;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;

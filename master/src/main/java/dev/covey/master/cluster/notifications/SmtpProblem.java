@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.MailSettings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.MailSettings;
 import jakarta.mail.Address;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;

@@ -13,10 +13,10 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.model.Destination;
-import dev.covey.model.EventSpec;
-import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.InstantSource;
@@ -99,7 +99,7 @@ public record SyslogEndpoints(CommandExecutor executor, SyslogSender sender, Ins
     }
 
     private static Command change(Optional<SyslogTarget> target) {
-        return new KindCommand(Kind.CLUSTER, "syslog", context -> {
+        return new KindCommand(CoreKinds.CLUSTER, "syslog", context -> {
             TransactionBuilder builder = context.newTransaction();
             if (!target.equals(SyslogTarget.of(context.resources().view()))) {
                 target.ifPresentOrElse(

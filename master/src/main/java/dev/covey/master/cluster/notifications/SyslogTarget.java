@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.notifications;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostPort;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 

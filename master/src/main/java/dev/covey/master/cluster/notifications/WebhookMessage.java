@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.EventSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import java.time.Instant;

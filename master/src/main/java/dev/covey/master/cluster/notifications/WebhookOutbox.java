@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.WebhookSettings;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.resource.TransactionBuilder;

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.notifications;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.HostLiterals;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;

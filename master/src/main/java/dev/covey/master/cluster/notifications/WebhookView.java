@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.EventSpec;
+import dev.covey.model.cluster.EventSpec;
 
 /**
  * The webhook settings as the API returns them, without URL path and secret.

@@ -5,12 +5,12 @@ import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Kind;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
@@ -22,7 +22,7 @@ public record CancelOperation(String operation) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override
@@ -32,7 +32,7 @@ public record CancelOperation(String operation) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OperationSpec, OperationStatus> old = context.resources().find(Type.OPERATION, operation);
+        Resource<OperationSpec, OperationStatus> old = context.resources().find(CoreKinds.OPERATION, operation);
         OperationSpec was = old.spec();
         requireStarterOrAdmin(was, context.actor());
         boolean ended = old.status()

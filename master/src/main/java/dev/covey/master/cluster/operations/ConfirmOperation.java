@@ -5,12 +5,12 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.ConfirmationCode;
 import dev.covey.model.Kind;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ConfirmationCode;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
 import dev.covey.pki.Sha256Digests;
 
 /**
@@ -23,7 +23,7 @@ public record ConfirmOperation(String operation, String code, StoreSealer seals)
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override
@@ -33,7 +33,7 @@ public record ConfirmOperation(String operation, String code, StoreSealer seals)
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OperationSpec, OperationStatus> old = context.resources().find(Type.OPERATION, operation);
+        Resource<OperationSpec, OperationStatus> old = context.resources().find(CoreKinds.OPERATION, operation);
         ConfirmationCode was = old.spec()
                 .confirmation()
                 .filter(c -> c.isOpen(context.now()) && !old.spec().cancelled())

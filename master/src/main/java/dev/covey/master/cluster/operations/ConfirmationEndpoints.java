@@ -14,15 +14,15 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
-import dev.covey.model.ConfirmationCode;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ConfirmationCode;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
 import java.util.List;
 
 /** REST endpoints for operations that wait for a confirmation code. */
@@ -71,7 +71,7 @@ public final class ConfirmationEndpoints {
         FieldChecks.text("code", code, 1, 64);
         String name = call.variable("operation");
         CommandResult result = executor.execute(call, new ConfirmOperation(name, code, seals));
-        Resource<OperationSpec, OperationStatus> now = executor.reader().local().find(Type.OPERATION, name);
+        Resource<OperationSpec, OperationStatus> now = executor.reader().local().find(CoreKinds.OPERATION, name);
         ConfirmationCode confirmation = now.spec().confirmation().orElseThrow();
         if (!confirmation.given()) {
             throw new ProblemException(new Problem.Forbidden(
@@ -94,7 +94,7 @@ public final class ConfirmationEndpoints {
         }
         ReadResult readResult = executor.reading(call);
         Resource<OperationSpec, OperationStatus> operation =
-                readResult.resources().find(Type.OPERATION, call.variable("operation"));
+                readResult.resources().find(CoreKinds.OPERATION, call.variable("operation"));
         ConfirmationCode confirmation = operation
                 .spec()
                 .confirmation()

@@ -16,11 +16,10 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
-import dev.covey.model.Kind;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +32,7 @@ public record OperationEndpoints(
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(Type.OPERATION, OperationView.class)
+                ResourceKind.of(CoreKinds.OPERATION, OperationView.class)
                         .writtenBy(AccessLevel.OPERATOR)
                         .write("cancel", "Cancels an operation.", write -> new CancelOperation(write.target())),
                 ApiEndpoint.writes(
@@ -51,14 +50,14 @@ public record OperationEndpoints(
                         SELF + "/events",
                         AccessLevel.VIEWER,
                         EndpointDoc.pages(TAG, "Lists events, newest first.", EventView.class),
-                        call -> lists.of(call, Kind.EVENT)));
+                        call -> lists.of(call, CoreKinds.EVENT)));
     }
 
     private ApiResponse retry(ApiCall call) {
         var body = call.body(RetryOperationRequest.class);
         Optional<ServerProvisioner.Access> access = body.server().map(NodeInputParser::access);
         Resource<OperationSpec, OperationStatus> operation =
-                executor.reader().local().find(Type.OPERATION, call.variable("operation"));
+                executor.reader().local().find(CoreKinds.OPERATION, call.variable("operation"));
         access.filter(_ -> !call.isDryRun()).ifPresent(a -> provisioner.remember(operation.id(), a));
         return executor.change(call, new RetryOperation(operation.id()));
     }

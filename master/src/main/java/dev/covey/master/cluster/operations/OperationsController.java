@@ -4,16 +4,15 @@ import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationEffect;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.OperationProgress;
-import dev.covey.model.ConfirmationCode;
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ConfirmationCode;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.OperationStatus.State;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
@@ -52,17 +51,17 @@ public final class OperationsController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.OPERATION));
+        return Set.of(Key.specPrefix(CoreKinds.OPERATION));
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.status(Kind.OPERATION), ControllerOutput.rows(OperationEffect.PREFIX));
+        return Set.of(ControllerOutput.status(CoreKinds.OPERATION), ControllerOutput.rows(OperationEffect.PREFIX));
     }
 
     @Override
     public Collection<String> keys(Resources resources) {
-        return resources.view().ids(Kind.OPERATION);
+        return resources.view().ids(CoreKinds.OPERATION);
     }
 
     @Override
@@ -73,7 +72,7 @@ public final class OperationsController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<Resource<OperationSpec, OperationStatus>> operation =
-                context.resources().get(Type.OPERATION, key);
+                context.resources().get(CoreKinds.OPERATION, key);
         return operation.map(o -> plan(o, context)).orElseGet(() -> clear(key, context));
     }
 

@@ -5,10 +5,10 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Kind;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.json.EnumNames;
 
 /**
@@ -20,7 +20,7 @@ public record RetryOperation(String operation) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override
@@ -30,7 +30,7 @@ public record RetryOperation(String operation) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OperationSpec, OperationStatus> old = context.resources().find(Type.OPERATION, operation);
+        Resource<OperationSpec, OperationStatus> old = context.resources().find(CoreKinds.OPERATION, operation);
         OperationStatus.State state = old.status()
                 .filter(s -> s.attempt() == old.spec().attempt())
                 .map(OperationStatus::state)

@@ -11,11 +11,11 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.ProgramSet;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.ProgramSet;
 import dev.covey.runtime.ids.IdGenerator;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,8 @@ public record PrepareNodeEndpoint(CommandExecutor executor, IdGenerator ids) {
 
     private ApiResponse prepare(ApiCall call) {
         Optional<List<ProgramSet>> asked = call.body(PrepareNodeRequest.class).programs();
-        Resource<NodeSpec, NodeStatus> node = executor.reading(call).resources().find(Type.NODE, call.variable("node"));
+        Resource<NodeSpec, NodeStatus> node =
+                executor.reading(call).resources().find(CoreKinds.NODE, call.variable("node"));
         FieldChecks.that(node.spec().worker() || asked.isPresent(), "node", "a worker", node.name());
         List<ProgramSet> sets = asked
                 .orElseGet(() -> ProgramSet.forPurposes(node.spec().purposes()))

@@ -1,11 +1,11 @@
 package dev.covey.master.cluster.packages;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.guests.instances.JobRequest;
-import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.ProgramSet;
+import dev.covey.master.platform.requests.JobRequest;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.model.cluster.nodes.ProgramSet;
 import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.InstallPackages;
 import dev.covey.wire.v1.NodeReply;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.recovery;
 
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
@@ -32,7 +32,7 @@ public record FormerMasters(Instant at, List<Address> masters) {
     static FormerMasters of(Resources before, Instant at) {
         return new FormerMasters(
                 at,
-                before.list(Type.NODE).stream()
+                before.list(CoreKinds.NODE).stream()
                         .filter(node -> node.spec().master())
                         .map(node -> new Address(
                                 node.id(),

@@ -1,13 +1,15 @@
 package dev.covey.master.cluster.recovery;
 
 import dev.covey.master.cluster.files.ConfigTree;
-import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.AuditSpec;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
@@ -17,8 +19,6 @@ import dev.covey.runtime.keyspace.KeySpaceCommit;
 import dev.covey.runtime.keyspace.KeyValue;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,14 +34,14 @@ import org.jspecify.annotations.Nullable;
 public record LostChange(
         long revision, String what, String kind, String id, String name, Optional<Instant> at, String by) {
 
-    private static final Set<Kind> NOT_SHOWN = EnumSet.of(Kind.EVENT, Kind.AUDIT, Kind.SESSION);
+    private static final Set<Kind> NOT_SHOWN = Set.of(CoreKinds.EVENT, CoreKinds.AUDIT, CoreKinds.SESSION);
 
     /** Extracts the changes to user-visible resources from commits. */
     public static List<LostChange> of(List<KeySpaceCommit> commits) {
         List<LostChange> changes = new ArrayList<>();
         for (KeySpaceCommit commit : commits) {
             Optional<Resource<ResourceSpec, ResourceStatus>> audit = commit.events().stream()
-                    .flatMap(event -> resource(event.current(), Kind.AUDIT).stream())
+                    .flatMap(event -> resource(event.current(), CoreKinds.AUDIT).stream())
                     .findFirst();
             for (KeyEvent event : commit.events()) {
                 change(event, audit).or(() -> configFile(event)).ifPresent(changes::add);
@@ -101,7 +101,7 @@ public record LostChange(
 
     private static Optional<Kind> kind(Bytes key) {
         String text = key.utf8();
-        return Arrays.stream(Kind.values())
+        return KindCatalog.ALL.stream()
                 .filter(kind -> text.startsWith(Key.specPrefix(kind)))
                 .findFirst();
     }

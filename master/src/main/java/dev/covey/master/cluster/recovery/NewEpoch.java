@@ -1,14 +1,14 @@
 package dev.covey.master.cluster.recovery;
 
-import dev.covey.master.cluster.membership.AddMaster;
 import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.master.cluster.membership.RecoveryRecord;
-import dev.covey.master.vpn.UserKind;
-import dev.covey.model.AuditSpec;
+import dev.covey.master.cluster.membership.masters.AddMaster;
+import dev.covey.master.vpn.users.UserKind;
 import dev.covey.model.Epoch;
-import dev.covey.model.EventSpec;
 import dev.covey.model.PluralForms;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.AuditSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.resource.Resources;
@@ -39,15 +39,15 @@ public record NewEpoch(RecoveryRecord recovery, String cause, String event, Stri
         builder.put(FormerMasters.of(resources, recovery.at()).put());
         for (RecoveryRecord.Lost lost : recovery.lost()) {
             DeleteNode.inbounds(resources, lost.id()).forEach(builder::delete);
-            resources.get(Type.NODE, lost.id()).ifPresent(builder::delete);
+            resources.get(CoreKinds.NODE, lost.id()).ifPresent(builder::delete);
         }
         // The survivor has the only vote, even if it was an observer.
         resources
-                .get(Type.NODE, recovery.survivor())
+                .get(CoreKinds.NODE, recovery.survivor())
                 .filter(node -> node.spec().observer())
                 .ifPresent(node -> builder.update(node, node.spec().withRoles(AddMaster.voting(node.spec()))));
-        resources.list(Type.JOIN_STRING).forEach(builder::delete);
-        resources.list(Type.SESSION).forEach(builder::delete);
+        resources.list(CoreKinds.JOIN_STRING).forEach(builder::delete);
+        resources.list(CoreKinds.SESSION).forEach(builder::delete);
         return next.apply(PreparedTransaction.writes(builder.changes()));
     }
 

@@ -6,7 +6,9 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -33,7 +35,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param revision the last revision that was written by the old time
  */
 record DateRewind(Instant to, Duration by, long revision) {
-    private static final List<String> HISTORY = List.of(Key.specPrefix(Kind.EVENT), Key.specPrefix(Kind.AUDIT));
+    private static final List<String> HISTORY =
+            List.of(Key.specPrefix(CoreKinds.EVENT), Key.specPrefix(CoreKinds.AUDIT));
 
     /** Specs, statuses, and the rows of controllers and agents. */
     private static final List<String> STATE = List.of("r/", "s/", "e/", "o/", "firewall/");
@@ -65,7 +68,7 @@ record DateRewind(Instant to, Duration by, long revision) {
                         // A certificate's dates are facts.
                         .filter(row -> !row.key().startsWith(ObservedCertificates.PREFIX))
                         // These are many, and the limit controller rewrites those that matter.
-                        .filter(row -> !row.key().startsWith(Key.statusPrefix(Kind.USER))),
+                        .filter(row -> !row.key().startsWith(Key.statusPrefix(VpnKinds.USER))),
                 now,
                 STATE_BATCH);
     }
@@ -81,7 +84,7 @@ record DateRewind(Instant to, Duration by, long revision) {
     private record RewindRows(DateRewind rewind, List<String> keys) implements Command {
         @Override
         public Kind kind() {
-            return Kind.CLUSTER;
+            return CoreKinds.CLUSTER;
         }
 
         @Override
@@ -158,8 +161,8 @@ record DateRewind(Instant to, Duration by, long revision) {
             return past(date.get()).toString();
         }
         // A deadline keeps the time that it had left.
-        boolean chosen =
-                row.key().startsWith(Key.specPrefix(Kind.USER)) || row.key().startsWith(Key.specPrefix(Kind.TOKEN));
+        boolean chosen = row.key().startsWith(Key.specPrefix(VpnKinds.USER))
+                || row.key().startsWith(Key.specPrefix(CoreKinds.TOKEN));
         return chosen || row.modRevision() > revision
                 ? text
                 : date.get().minus(by).toString();

@@ -13,7 +13,8 @@ import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
@@ -81,14 +82,14 @@ public final class TimeEndpoints {
         Instant now = time.now();
         Clock clock = time.clock();
         Instant wall = clock.instant();
-        List<Instant> expiries = resources.stream(Type.USER)
+        List<Instant> expiries = resources.stream(VpnKinds.USER)
                 .flatMap(user -> user.spec().settings().expiresAt().stream())
                 .toList();
         return new TimeView(
                 now,
                 wall,
                 resources
-                        .get(Type.NODE, executor.live().quorum().view().self())
+                        .get(CoreKinds.NODE, executor.live().quorum().view().self())
                         .map(node -> node.name())
                         .orElse(""),
                 clock.isSynchronized(),

@@ -8,13 +8,14 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /** Raises the feature level to this version's latest, provided that every node supports it. */
 record FinalizeUpgrade() implements Command {
     @Override
     public Kind kind() {
-        return Kind.CLUSTER;
+        return CoreKinds.CLUSTER;
     }
 
     @Override
@@ -35,9 +36,9 @@ record FinalizeUpgrade() implements Command {
                         "Some nodes do not run Covey %s or later yet. Upgrade or remove: %s."
                                 .formatted(latest.minVersion(), String.join(", ", state.outdated())));
             }
-            builder.expectUnchanged(Key.specPrefix(Kind.NODE))
+            builder.expectUnchanged(Key.specPrefix(CoreKinds.NODE))
                     .expectUnchanged(ObservedNode.PREFIX)
-                    .expectUnchanged(Key.specPrefix(Kind.OPERATION))
+                    .expectUnchanged(Key.specPrefix(CoreKinds.OPERATION))
                     .put(latest.row());
         }
         return CommandPlan.of(builder, context.resources().needOwnCluster().key(), "feature level " + latest.number());

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.upgrade;
 
-import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.ProblemException;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequest;

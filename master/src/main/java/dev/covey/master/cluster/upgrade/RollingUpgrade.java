@@ -1,16 +1,17 @@
 package dev.covey.master.cluster.upgrade;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.cluster.membership.VersionSkewPolicy;
+import dev.covey.master.cluster.membership.join.VersionSkewPolicy;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.operations.JobContext;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
@@ -128,7 +129,11 @@ final class RollingUpgrade {
                 && view.voters().stream()
                         .filter(voter -> !voter.node().equals(node))
                         .flatMap(voter ->
-                                context.resources().get(Type.NODE, voter.node()).flatMap(Resource::status).stream())
+                                context
+                                        .resources()
+                                        .get(CoreKinds.NODE, voter.node())
+                                        .flatMap(Resource::status)
+                                        .stream())
                         .anyMatch(NodeStatus::stopsMachine);
     }
 
@@ -169,7 +174,7 @@ final class RollingUpgrade {
     }
 
     private Set<String> failedInbounds(Step step) {
-        return context.resources().list(Type.INBOUND).stream()
+        return context.resources().list(VpnKinds.INBOUND).stream()
                 .filter(inbound -> inbound.spec().node().equals(step.node()))
                 .filter(inbound -> inbound.status()
                         .filter(status -> status.state() == InboundStatus.State.FAILED)

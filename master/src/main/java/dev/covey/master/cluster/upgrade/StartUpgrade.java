@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import java.util.Optional;
 
@@ -17,7 +18,7 @@ import java.util.Optional;
 record StartUpgrade(String id, UpgradeTarget target, Optional<String> source) implements Command {
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override
@@ -31,7 +32,7 @@ record StartUpgrade(String id, UpgradeTarget target, Optional<String> source) im
         CommandPlan plan = new StartOperation(
                         id, UpgradeJob.TYPE, "to " + target.version(), new UpgradeTarget.Parameters(target))
                 .plan(context);
-        plan.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
+        plan.builder().expectUnchanged(Key.specPrefix(CoreKinds.OPERATION));
         source.ifPresent(text -> plan.builder().put(UpgradeState.SOURCE_ROW, Json.utf8(text)));
         return plan;
     }

@@ -1,16 +1,16 @@
 package dev.covey.master.cluster.upgrade;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.cluster.membership.VersionSkewPolicy;
+import dev.covey.master.cluster.membership.join.VersionSkewPolicy;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
@@ -69,7 +69,7 @@ record UpgradePlanner(
 
     private Set<String> ids(Optional<List<String>> names) {
         return names.orElse(List.of()).stream()
-                .map(name -> state.resources().find(Type.NODE, name).id())
+                .map(name -> state.resources().find(CoreKinds.NODE, name).id())
                 .collect(Collectors.toSet());
     }
 

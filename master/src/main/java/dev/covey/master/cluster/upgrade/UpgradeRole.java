@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.upgrade;
 
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.quorum.QuorumView;
 import java.util.Comparator;
 

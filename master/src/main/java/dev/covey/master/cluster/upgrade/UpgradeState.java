@@ -5,14 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.version.FeatureLevel;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ record UpgradeState(Resources resources) {
     static final String SOURCE_ROW = "upgrade/source";
 
     List<Resource<NodeSpec, NodeStatus>> nodes() {
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .filter(node -> state(node) != NodeStatus.State.REMOVED)
                 .toList();
     }
@@ -48,7 +48,7 @@ record UpgradeState(Resources resources) {
 
     /** Returns the ids of the upgrades that have not ended. */
     Stream<String> running() {
-        return resources.list(Type.OPERATION).stream()
+        return resources.list(CoreKinds.OPERATION).stream()
                 .filter(operation -> operation.spec().type().equals(UpgradeJob.TYPE))
                 .filter(operation -> !hasEnded(operation))
                 .map(Resource::id);

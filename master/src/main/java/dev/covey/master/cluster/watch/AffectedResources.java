@@ -1,32 +1,35 @@
 package dev.covey.master.cluster.watch;
 
-import dev.covey.master.cluster.certificates.DomainOrderHistory;
 import dev.covey.master.cluster.membership.UsageMark;
+import dev.covey.master.elastic.domains.DomainOrderHistory;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.DomainSpec;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.LoadBalancerSpec;
-import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.DomainSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.storage.RepositorySpec;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.RowCodec;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -41,8 +44,8 @@ import org.jspecify.annotations.Nullable;
 final class AffectedResources {
 
     private static final Map<String, Kind> WORDS =
-            Arrays.stream(Kind.values()).collect(Collectors.toMap(Kind::word, Function.identity()));
-    private static final Set<Kind> COUNTED = Set.of(Kind.NODE, Kind.INBOUND, Kind.ROUTE, Kind.USER);
+            KindCatalog.ALL.stream().collect(Collectors.toMap(Kind::word, Function.identity()));
+    private static final Set<Kind> COUNTED = Set.of(CoreKinds.NODE, VpnKinds.INBOUND, VpnKinds.ROUTE, VpnKinds.USER);
 
     private final Set<Kind> wanted;
     private final @Nullable String cluster;
@@ -75,17 +78,17 @@ final class AffectedResources {
                 addSubject(keys, key, resources);
                 addSecrets(keys, key, change);
             });
-            if (wanted.contains(Kind.USER)) {
-                counted(change.key()).ifPresent(id -> keys.add(new Key(Kind.USER, id)));
+            if (wanted.contains(VpnKinds.USER)) {
+                counted(change.key()).ifPresent(id -> keys.add(new Key(VpnKinds.USER, id)));
             }
-            if (wanted.contains(Kind.CLUSTER)) {
-                owner(change, resources).ifPresent(id -> keys.add(new Key(Kind.CLUSTER, id)));
+            if (wanted.contains(CoreKinds.CLUSTER)) {
+                owner(change, resources).ifPresent(id -> keys.add(new Key(CoreKinds.CLUSTER, id)));
             }
-            if (wanted.contains(Kind.NODE) && change.key().startsWith(UsageMark.PREFIX)) {
-                keys.add(new Key(Kind.NODE, change.id()));
+            if (wanted.contains(CoreKinds.NODE) && change.key().startsWith(UsageMark.PREFIX)) {
+                keys.add(new Key(CoreKinds.NODE, change.id()));
             }
-            if (wanted.contains(Kind.INSTANCE)) {
-                guest(change).ifPresent(id -> keys.add(new Key(Kind.INSTANCE, id)));
+            if (wanted.contains(GuestKinds.INSTANCE)) {
+                guest(change).ifPresent(id -> keys.add(new Key(GuestKinds.INSTANCE, id)));
             }
         }
         return keys;
@@ -96,17 +99,17 @@ final class AffectedResources {
         if (wanted.contains(key.kind())) {
             keys.add(key);
         }
-        if (key.kind() == Kind.USER && specification && wanted.contains(Kind.USER)) {
-            change.row().ifPresent(row -> user(key.id(), (UserSpec) spec(Kind.USER, row)));
+        if (key.kind() == VpnKinds.USER && specification && wanted.contains(VpnKinds.USER)) {
+            change.row().ifPresent(row -> user(key.id(), (UserSpec) spec(VpnKinds.USER, row)));
             change.previous()
                     .filter(_ -> change.row().isEmpty())
-                    .ifPresent(row -> users.remove(((UserSpec) spec(Kind.USER, row)).number()));
+                    .ifPresent(row -> users.remove(((UserSpec) spec(VpnKinds.USER, row)).number()));
         }
-        if (key.kind() == Kind.INBOUND && specification && wanted.contains(Kind.ROUTE)) {
+        if (key.kind() == VpnKinds.INBOUND && specification && wanted.contains(VpnKinds.ROUTE)) {
             change.row().flatMap(AffectedResources::route).ifPresent(keys::add);
             change.previous().flatMap(AffectedResources::route).ifPresent(keys::add);
         }
-        if (key.kind() == Kind.DOMAIN && specification && wanted.contains(Kind.CLUSTER)) {
+        if (key.kind() == ElasticKinds.DOMAIN && specification && wanted.contains(CoreKinds.CLUSTER)) {
             change.row()
                     .or(change::previous)
                     .flatMap(AffectedResources::elastic)
@@ -117,26 +120,26 @@ final class AffectedResources {
                 && createdOrDeleted
                 && cluster != null
                 && COUNTED.contains(key.kind())
-                && wanted.contains(Kind.CLUSTER)) {
-            keys.add(new Key(Kind.CLUSTER, cluster));
+                && wanted.contains(CoreKinds.CLUSTER)) {
+            keys.add(new Key(CoreKinds.CLUSTER, cluster));
         }
     }
 
     /** Inbounds show the names of their node and route, users those of their routes and plan. */
     private void addNaming(Set<Key> keys, Key key, RowChange change, Resources resources) {
-        boolean named = key.kind() == Kind.NODE || key.kind() == Kind.ROUTE || key.kind() == Kind.PLAN;
+        boolean named = key.kind() == CoreKinds.NODE || key.kind() == VpnKinds.ROUTE || key.kind() == VpnKinds.PLAN;
         if (!named
                 || !change.key().startsWith("r/")
                 || name(key.kind(), change.row()).equals(name(key.kind(), change.previous()))) {
             return;
         }
-        if (wanted.contains(Kind.INBOUND)) {
-            resources.list(Type.INBOUND).stream()
+        if (wanted.contains(VpnKinds.INBOUND)) {
+            resources.list(VpnKinds.INBOUND).stream()
                     .filter(i -> i.spec().passes(key.id()) || i.spec().route().equals(key.id()))
                     .forEach(i -> keys.add(i.key()));
         }
-        if (wanted.contains(Kind.USER)) {
-            resources.stream(Type.USER)
+        if (wanted.contains(VpnKinds.USER)) {
+            resources.stream(VpnKinds.USER)
                     .filter(u -> u.spec().settings().routes().contains(key.id())
                             || u.spec().settings().plan().equals(Optional.of(key.id())))
                     .forEach(u -> keys.add(u.key()));
@@ -145,35 +148,36 @@ final class AffectedResources {
 
     /** A secret shows the instances and elastic clusters that use it. */
     private void addSecrets(Set<Key> keys, Key key, RowChange change) {
-        if (!wanted.contains(Kind.SECRET) || !change.key().equals(key.specRow())) {
+        if (!wanted.contains(GuestKinds.SECRET) || !change.key().equals(key.specRow())) {
             return;
         }
         Stream.concat(change.previous().stream(), change.row().stream())
                 .flatMap(row -> switch (spec(key.kind(), row)) {
                     case InstanceSpec instance -> Stream.of(instance);
-                    case ClusterSpec cluster -> cluster.elastic().map(ElasticSpec::member).stream();
+                    case ClusterSpec cluster -> ElasticSpec.of(cluster).map(ElasticSpec::member).stream();
                     default -> Stream.empty();
                 })
                 .flatMap(user -> user.setting().secrets().stream())
-                .forEach(binding -> keys.add(new Key(Kind.SECRET, binding.secret())));
+                .forEach(binding -> keys.add(new Key(GuestKinds.SECRET, binding.secret())));
     }
 
     /** A repository and a domain show the outcome of their latest operations. */
     private void addSubject(Set<Key> keys, Key key, Resources resources) {
-        if (key.kind() != Kind.OPERATION) {
+        if (key.kind() != CoreKinds.OPERATION) {
             return;
         }
-        Optional<Map<String, String>> parameters =
-                resources.get(Type.OPERATION, key.id()).map(each -> each.spec().parameters());
+        Optional<Map<String, String>> parameters = resources
+                .get(CoreKinds.OPERATION, key.id())
+                .map(each -> each.spec().parameters());
         parameters
                 .map(all -> all.get(RepositorySpec.PARAMETER))
-                .filter(_ -> wanted.contains(Kind.REPOSITORY))
-                .flatMap(name -> resources.named(Type.REPOSITORY, name))
+                .filter(_ -> wanted.contains(GuestKinds.REPOSITORY))
+                .flatMap(name -> resources.named(GuestKinds.REPOSITORY, name))
                 .ifPresent(repository -> keys.add(repository.key()));
         parameters
                 .map(all -> all.get(DomainOrderHistory.DOMAIN))
-                .filter(_ -> wanted.contains(Kind.DOMAIN))
-                .flatMap(id -> resources.get(Type.DOMAIN, id))
+                .filter(_ -> wanted.contains(ElasticKinds.DOMAIN))
+                .flatMap(id -> resources.get(ElasticKinds.DOMAIN, id))
                 .ifPresent(domain -> keys.add(domain.key()));
     }
 
@@ -186,28 +190,29 @@ final class AffectedResources {
         Optional<String> owner = Optional.empty();
         if (row.startsWith(ObservedStack.PREFIX)) {
             owner = Optional.of(change.id());
-        } else if (row.startsWith(ObservedBalancer.PREFIX) || row.startsWith(Key.specPrefix(Kind.LOAD_BALANCER))) {
+        } else if (row.startsWith(ObservedBalancer.PREFIX)
+                || row.startsWith(Key.specPrefix(ElasticKinds.LOAD_BALANCER))) {
             owner = resources
-                    .get(Type.LOAD_BALANCER, change.id())
+                    .get(ElasticKinds.LOAD_BALANCER, change.id())
                     .map(Resource::spec)
                     .or(() -> change.previous()
                             .filter(_ -> row.startsWith("r/"))
-                            .map(old -> (LoadBalancerSpec) spec(Kind.LOAD_BALANCER, old)))
+                            .map(old -> (LoadBalancerSpec) spec(ElasticKinds.LOAD_BALANCER, old)))
                     .map(LoadBalancerSpec::cluster);
-        } else if (row.startsWith(Key.statusPrefix(Kind.INSTANCE))) {
+        } else if (row.startsWith(Key.statusPrefix(GuestKinds.INSTANCE))) {
             owner = resources
-                    .get(Type.INSTANCE, change.id())
+                    .get(GuestKinds.INSTANCE, change.id())
                     .flatMap(instance -> instance.spec().owner())
                     .map(each -> each.cluster());
-        } else if (row.startsWith(Key.statusPrefix(Kind.OPERATION))) {
+        } else if (row.startsWith(Key.statusPrefix(CoreKinds.OPERATION))) {
             owner = resources
-                    .get(Type.OPERATION, change.id())
+                    .get(CoreKinds.OPERATION, change.id())
                     .map(operation -> operation.spec().parameters().get(DomainOrderHistory.DOMAIN))
-                    .flatMap(id -> resources.get(Type.DOMAIN, id))
+                    .flatMap(id -> resources.get(ElasticKinds.DOMAIN, id))
                     .map(domain -> domain.spec().cluster());
         }
         return owner.filter(
-                id -> !id.isEmpty() && resources.get(Type.CLUSTER, id).isPresent());
+                id -> !id.isEmpty() && resources.get(CoreKinds.CLUSTER, id).isPresent());
     }
 
     private static String name(Kind kind, Optional<StoreRow> row) {
@@ -224,21 +229,21 @@ final class AffectedResources {
             return Optional.of(change.id());
         }
         return change.row()
-                .filter(_ -> change.key().startsWith(Key.specPrefix(Kind.VOLUME)))
-                .map(row -> ((VolumeSpec) spec(Kind.VOLUME, row)).instance())
+                .filter(_ -> change.key().startsWith(Key.specPrefix(GuestKinds.VOLUME)))
+                .map(row -> ((VolumeSpec) spec(GuestKinds.VOLUME, row)).instance())
                 .filter(id -> !id.isEmpty());
     }
 
     private static Optional<Key> route(StoreRow row) {
-        String route = ((InboundSpec) spec(Kind.INBOUND, row)).route();
-        return route.isEmpty() ? Optional.empty() : Optional.of(new Key(Kind.ROUTE, route));
+        String route = ((InboundSpec) spec(VpnKinds.INBOUND, row)).route();
+        return route.isEmpty() ? Optional.empty() : Optional.of(new Key(VpnKinds.ROUTE, route));
     }
 
     /** Returns the key of the cluster that a domain routes to. */
     private static Optional<Key> elastic(StoreRow row) {
-        return Optional.of(((DomainSpec) spec(Kind.DOMAIN, row)).cluster())
+        return Optional.of(((DomainSpec) spec(ElasticKinds.DOMAIN, row)).cluster())
                 .filter(id -> !id.isEmpty())
-                .map(id -> new Key(Kind.CLUSTER, id));
+                .map(id -> new Key(CoreKinds.CLUSTER, id));
     }
 
     private static Object spec(Kind kind, StoreRow row) {

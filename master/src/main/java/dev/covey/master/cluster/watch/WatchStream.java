@@ -2,7 +2,6 @@ package dev.covey.master.cluster.watch;
 
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
 import dev.covey.master.platform.api.EventStreamSource;
-import dev.covey.master.platform.api.KindLookup;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.QuorumState;
 import dev.covey.master.platform.api.StoreReader;
@@ -11,12 +10,13 @@ import dev.covey.master.platform.http.SseWriter;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
@@ -89,8 +89,8 @@ final class WatchStream {
             resync();
             return;
         }
-        if (options.kinds().contains(Kind.USER)) {
-            start.stream(Type.USER).forEach(user -> affected.user(user.id(), user.spec()));
+        if (options.kinds().contains(VpnKinds.USER)) {
+            start.stream(VpnKinds.USER).forEach(user -> affected.user(user.id(), user.spec()));
         }
         try (RowChangeQueue changes = new RowChangeQueue(store, after)) {
             if (options.after().isEmpty()) {
@@ -117,9 +117,9 @@ final class WatchStream {
 
     /** Returns the initial resources to send; only the newest for events and audit entries. */
     private Iterator<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
-        boolean grows = kind == Kind.EVENT || kind == Kind.AUDIT;
+        boolean grows = kind == CoreKinds.EVENT || kind == CoreKinds.AUDIT;
         long skipped = grows ? Math.max(0, resources.view().ids(kind).size() - MAX_LINES) : 0;
-        return resources.stream(KindLookup.type(kind))
+        return resources.stream(kind.type())
                 .skip(skipped)
                 .filter(options.scope())
                 .iterator();
@@ -147,8 +147,7 @@ final class WatchStream {
         ViewContext views = new ViewContext(current, live);
         Map<String, List<RowChange>> rows = batch.rows().stream().collect(Collectors.groupingBy(RowChange::key));
         for (Key key : affected.by(batch.rows(), current)) {
-            Optional<? extends Resource<?, ?>> resource =
-                    KindLookup.one(current, key).filter(options.scope());
+            Optional<? extends Resource<?, ?>> resource = current.get(key).filter(options.scope());
             if (resource.isPresent()) {
                 sse.send(name(key.kind(), "put"), batch.revision(), views.of(resource.get()));
             } else if (wasInScope(key.kind(), rows.getOrDefault(key.specRow(), List.of()))) {
@@ -200,12 +199,12 @@ final class WatchStream {
         Resources resources = reader.local();
         ViewContext views = new ViewContext(resources, live);
         var cluster = resources.ownCluster();
-        if (options.kinds().contains(Kind.CLUSTER) && cluster.isPresent()) {
-            sse.send(name(Kind.CLUSTER, "put"), revision, views.of(cluster.get()));
+        if (options.kinds().contains(CoreKinds.CLUSTER) && cluster.isPresent()) {
+            sse.send(name(CoreKinds.CLUSTER, "put"), revision, views.of(cluster.get()));
         }
-        for (var node : resources.list(Type.NODE)) {
-            if (options.kinds().contains(Kind.NODE) && !node.spec().roles().equals(Set.of(NodeRole.WORKER))) {
-                sse.send(name(Kind.NODE, "put"), revision, views.of(node));
+        for (var node : resources.list(CoreKinds.NODE)) {
+            if (options.kinds().contains(CoreKinds.NODE) && !node.spec().roles().equals(Set.of(NodeRole.WORKER))) {
+                sse.send(name(CoreKinds.NODE, "put"), revision, views.of(node));
             }
         }
         sse.flush();
@@ -214,15 +213,15 @@ final class WatchStream {
     /** Sends linked clusters again when their observed state, which is not stored, changes. */
     private void linkedClustersChanged(long revision) throws IOException {
         long now = linkedClusters.changes();
-        if (now == seenLinkedChanges || !options.kinds().contains(Kind.CLUSTER)) {
+        if (now == seenLinkedChanges || !options.kinds().contains(CoreKinds.CLUSTER)) {
             return;
         }
         seenLinkedChanges = now;
         Resources resources = reader.local();
         ViewContext views = new ViewContext(resources, live);
-        for (var cluster : resources.list(Type.CLUSTER)) {
+        for (var cluster : resources.list(CoreKinds.CLUSTER)) {
             if (!(cluster.spec() instanceof OwnClusterSpec)) {
-                sse.send(name(Kind.CLUSTER, "put"), revision, views.of(cluster));
+                sse.send(name(CoreKinds.CLUSTER, "put"), revision, views.of(cluster));
             }
         }
         sse.flush();

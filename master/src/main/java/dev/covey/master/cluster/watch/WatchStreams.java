@@ -10,13 +10,17 @@ import dev.covey.master.platform.http.SseWriter;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.time.Clock;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
-import java.util.EnumSet;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
@@ -55,7 +59,7 @@ public final class WatchStreams implements EventStreamSource {
         return ApiResponse.stream(SseWriter.TYPE, out -> {
             try {
                 new WatchStream(store, reader, live, linkedClusters, clock, options, new SseWriter(out))
-                        .run(options.kinds().contains(Kind.USER) ? userIds() : Map.of());
+                        .run(options.kinds().contains(VpnKinds.USER) ? userIds() : Map.of());
             } finally {
                 slots.release();
             }
@@ -73,7 +77,7 @@ public final class WatchStreams implements EventStreamSource {
 
     /** Parses comma-separated plural kind names; {@code metrics} is left to the caller. */
     public static Set<Kind> kinds(String kindNames) {
-        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        Set<Kind> kinds = new TreeSet<>(Comparator.comparing(KindCatalog.ALL::indexOf));
         Arrays.stream(kindNames.split(","))
                 .filter(word -> !word.equals("metrics"))
                 .forEach(word -> kinds.add(kind(word)));
@@ -81,8 +85,8 @@ public final class WatchStreams implements EventStreamSource {
     }
 
     private static Kind kind(String word) {
-        return Kind.ofPlural(word)
-                .filter(kind -> kind != Kind.SESSION)
+        return KindCatalog.ofPlural(word)
+                .filter(kind -> kind != CoreKinds.SESSION)
                 .orElseThrow(() -> HttpErrors.malformed(
                         "unknown_kind", "Name the kinds to watch, such as nodes,inbounds,routes,users."));
     }

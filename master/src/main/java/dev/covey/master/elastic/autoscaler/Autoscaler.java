@@ -1,7 +1,7 @@
 package dev.covey.master.elastic.autoscaler;
 
 import dev.covey.model.PluralForms;
-import dev.covey.model.ScalingPolicy;
+import dev.covey.model.elastic.ScalingPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

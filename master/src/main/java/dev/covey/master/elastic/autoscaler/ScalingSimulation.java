@@ -1,6 +1,6 @@
 package dev.covey.master.elastic.autoscaler;
 
-import dev.covey.model.ScalingPolicy;
+import dev.covey.model.elastic.ScalingPolicy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.covey.master.elastic.openstack;
 
-import dev.covey.model.CloudSpec;
+import dev.covey.model.elastic.CloudSpec;
 
 /**
  * The credentials for an OpenStack project. Prints without the secret.

@@ -18,17 +18,16 @@ import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
-import dev.covey.model.CloudSpec;
 import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.elastic.CloudSpec;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.IdGenerator;
@@ -68,7 +67,7 @@ public final class CloudEndpoints {
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(Type.CLOUD, CloudView.class)
+                ResourceKind.of(ElasticKinds.CLOUD, CloudView.class)
                         .write(
                                 "create",
                                 "Adds a cloud after verifying its credentials.",
@@ -113,7 +112,7 @@ public final class CloudEndpoints {
     }
 
     private ApiResponse offer(ApiCall call) {
-        var cloud = executor.reading(call).resources().find(Type.CLOUD, call.variable("cloud"));
+        var cloud = executor.reading(call).resources().find(ElasticKinds.CLOUD, call.variable("cloud"));
         return ApiResponse.json(Json.tree(keeper.inventory(cloud)));
     }
 
@@ -135,7 +134,7 @@ public final class CloudEndpoints {
                 body.region().orElse(""),
                 new CloudSpec.Account(
                         body.user(), body.domain().orElse(""), body.project().orElse("")),
-                seals.seal(new Key(Kind.CLOUD, id).specRow(), secret),
+                seals.seal(new Key(ElasticKinds.CLOUD, id).specRow(), secret),
                 authorities(body),
                 body.network(),
                 body.publicNetwork().orElse(""),

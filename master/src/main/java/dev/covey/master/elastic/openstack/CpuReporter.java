@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * server needs neither a credential nor a route to the masters.
  *
  * <p>Heat replaces a server whose user data changes. What {@link #addTo} returns must therefore never change: another
- * script needs another {@link dev.covey.model.LaunchSettings.CpuReporting}.
+ * script needs another {@link dev.covey.model.guests.LaunchSettings.CpuReporting}.
  */
 final class CpuReporter {
     private static final int CONSOLE_LINES = 100;

@@ -3,10 +3,11 @@ package dev.covey.master.elastic.openstack;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.CloudSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.elastic.CloudSpec;
+import dev.covey.model.elastic.ElasticKinds;
 
 /**
  * Registers an OpenStack cloud.
@@ -17,7 +18,7 @@ public record CreateCloud(String id, String name, CloudSpec cloud) implements Co
 
     @Override
     public Kind kind() {
-        return Kind.CLOUD;
+        return ElasticKinds.CLOUD;
     }
 
     @Override
@@ -29,7 +30,7 @@ public record CreateCloud(String id, String name, CloudSpec cloud) implements Co
     public CommandPlan plan(CommandContext context) {
         return CommandPlan.of(
                 context.newTransaction().create(ResourceMeta.first(id, name, context.now()), cloud),
-                new Key(Kind.CLOUD, id),
+                new Key(ElasticKinds.CLOUD, id),
                 "name " + name);
     }
 }

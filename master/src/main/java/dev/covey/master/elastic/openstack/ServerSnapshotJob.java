@@ -1,14 +1,15 @@
 package dev.covey.master.elastic.openstack;
 
 import dev.covey.master.guests.groups.HeldStack;
-import dev.covey.master.guests.instances.StartSnapshot;
+import dev.covey.master.guests.instances.tasks.StartSnapshot;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
@@ -54,10 +55,10 @@ public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pa
         String image = asked.image();
         context.stage(SAVE);
         Resources resources = context.resources();
-        Resource<InstanceSpec, InstanceStatus> instance = resources.find(Type.INSTANCE, asked.instance());
+        Resource<InstanceSpec, InstanceStatus> instance = resources.find(GuestKinds.INSTANCE, asked.instance());
         String cluster = instance.spec().owner().orElseThrow().cluster();
         HeldStack stack = HeldStack.of(resources.view(), cluster).orElseThrow(ServerSnapshotJob::early);
-        NovaSnapshotClient snapshots = clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));
+        NovaSnapshotClient snapshots = clouds.snapshots(resources.require(ElasticKinds.CLOUD, stack.cloud()));
         if (snapshots.status(image, context.operation()).isEmpty()) {
             if (snapshots.isTaken(image, context.operation())) {
                 throw OpenStackProblems.refused("The cloud has an image '%s' already.".formatted(image));

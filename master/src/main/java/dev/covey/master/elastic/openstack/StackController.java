@@ -3,13 +3,14 @@ package dev.covey.master.elastic.openstack;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.guests.groups.ObservedStack;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -42,7 +43,7 @@ public final class StackController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.CLUSTER), Key.specPrefix(Kind.INSTANCE), ElasticState.PREFIX);
+        return Set.of(Key.specPrefix(CoreKinds.CLUSTER), Key.specPrefix(GuestKinds.INSTANCE), ElasticState.PREFIX);
     }
 
     @Override
@@ -54,15 +55,14 @@ public final class StackController implements Controller {
     public Collection<String> keys(Resources resources) {
         Set<String> keys = new TreeSet<>();
         resources.view().list(HeldStack.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
-        resources.list(Type.CLUSTER).stream()
+        resources.list(CoreKinds.CLUSTER).stream()
                 .filter(cluster -> place(cluster).isPresent())
                 .forEach(cluster -> keys.add(cluster.id()));
         return keys;
     }
 
     private static Optional<LaunchSettings> place(Resource<ClusterSpec, ClusterStatus> cluster) {
-        return cluster.spec()
-                .elastic()
+        return ElasticSpec.of(cluster.spec())
                 .map(elastic -> elastic.member().setting())
                 .filter(LaunchSettings::runsInCloud);
     }
@@ -96,7 +96,7 @@ public final class StackController implements Controller {
 
     private static Optional<HeldStack> first(String cluster, StoreView now) {
         return new Resources(now)
-                .get(Type.CLUSTER, cluster)
+                .get(CoreKinds.CLUSTER, cluster)
                 .flatMap(c -> place(c).map(place -> new HeldStack(place.cloud(), StackName.of(c.name(), c.id()), "")));
     }
 

@@ -7,19 +7,19 @@ import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.platform.command.SecretUnsealer;
-import dev.covey.model.CloudSpec;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.ElasticSpec.ListenerSpec.Protocol;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.ScalingPolicy;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.CloudSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ElasticSpec.ListenerSpec.Protocol;
+import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.control.EffectScope;
@@ -60,13 +60,13 @@ public final class StackEffectHandler {
             return StackEffect.GONE;
         }
         Resource<CloudSpec, NoStatus> cloud =
-                resources.require(Type.CLOUD, held.get().cloud());
+                resources.require(ElasticKinds.CLOUD, held.get().cloud());
         CloudCredentials credentials = login(cloud);
         String name = held.get().name();
         Optional<ElasticSpec> wanted = resources
-                .get(Type.CLUSTER, effect.cluster())
+                .get(CoreKinds.CLUSTER, effect.cluster())
                 .map(Resource::spec)
-                .flatMap(ClusterSpec::elastic);
+                .flatMap(ElasticSpec::of);
         if (wanted.isEmpty()) {
             metrics.forget(effect.cluster());
             cpu.forget(effect.cluster());
@@ -171,7 +171,7 @@ public final class StackEffectHandler {
         Set<String> leaving = ElasticState.of(resources.view(), cluster)
                 .map(state -> state.leaving().keySet())
                 .orElse(Set.of());
-        return resources.list(Type.INSTANCE).stream()
+        return resources.list(GuestKinds.INSTANCE).stream()
                 .filter(i -> i.spec()
                         .owner()
                         .filter(o -> o.cluster().equals(cluster))
@@ -184,7 +184,7 @@ public final class StackEffectHandler {
 
     private Server server(Resource<InstanceSpec, InstanceStatus> instance, boolean leaving) {
         InstanceSpec spec = instance.spec();
-        String row = new Key(Kind.CLUSTER, spec.owner().orElseThrow().cluster()).specRow();
+        String row = new Key(CoreKinds.CLUSTER, spec.owner().orElseThrow().cluster()).specRow();
         LaunchSettings setting = spec.setting();
         String userData =
                 setting.userData().map(secret -> unsealer.open(row, secret)).orElse("");

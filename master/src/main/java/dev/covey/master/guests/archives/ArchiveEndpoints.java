@@ -1,8 +1,6 @@
 package dev.covey.master.guests.archives;
 
-import dev.covey.master.guests.instances.InstanceOutputRelay;
-import dev.covey.master.guests.instances.NodeRequestBroker;
-import dev.covey.master.guests.instances.UploadQueues;
+import dev.covey.master.guests.instances.tasks.InstanceOutputRelay;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -16,11 +14,13 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.master.platform.requests.UploadQueues;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;
@@ -133,7 +133,7 @@ public record ArchiveEndpoints(CommandExecutor executor, NodeRequestBroker broke
     }
 
     private ApiResponse upload(ApiCall call) {
-        var operation = executor.reader().local().find(Type.OPERATION, call.variable("operation"));
+        var operation = executor.reader().local().find(CoreKinds.OPERATION, call.variable("operation"));
         FieldChecks.that(
                 operation.spec().type().equals(InstanceCopyJob.IMPORT), "operation", "an import", operation.name());
         operation.status().filter(status -> status.state().ended()).ifPresent(status -> {

@@ -1,9 +1,9 @@
 package dev.covey.master.guests.archives;
 
-import dev.covey.master.guests.instances.JobRequest;
-import dev.covey.master.guests.instances.NodeRequestBroker;
-import dev.covey.master.guests.instances.UploadQueues;
 import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.requests.JobRequest;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.master.platform.requests.UploadQueues;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.wire.request.MessageBytes;

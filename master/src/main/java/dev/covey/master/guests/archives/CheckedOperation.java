@@ -5,6 +5,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.function.BiConsumer;
@@ -18,7 +19,7 @@ public record CheckedOperation(String verb, StartOperation start, BiConsumer<Res
         implements Command {
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override

@@ -7,12 +7,12 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Kind;
-import dev.covey.model.PoolSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.TokenScope;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.TokenScope;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
 import java.util.List;
@@ -36,15 +36,15 @@ public record CopyInstanceRequest(
         Command start = new CheckedOperation(
                 verb, new StartOperation(id, type, name, parameters), (resources, _) -> check(resources));
         return new KindCommand(start.kind(), verb, start.action(), context -> {
-            context.actor().require(TokenScope.Verb.CREATE, Kind.INSTANCE.plural());
+            context.actor().require(TokenScope.Verb.CREATE, GuestKinds.INSTANCE.plural());
             return start.plan(context);
         });
     }
 
     void check(Resources resources) {
         FieldChecks.name("name", name);
-        if (resources.named(Type.INSTANCE, name).isPresent()) {
-            throw new ProblemException(new Problem.AlreadyExists(Kind.INSTANCE, name));
+        if (resources.named(GuestKinds.INSTANCE, name).isPresent()) {
+            throw new ProblemException(new Problem.AlreadyExists(GuestKinds.INSTANCE, name));
         }
         String _ = worker(resources, "", false);
     }
@@ -58,12 +58,12 @@ public record CopyInstanceRequest(
     String worker(Resources resources, String near, boolean machine) {
         WorkerInventory workers = new WorkerInventory(resources, _ -> false);
         Optional<PoolSpec> wanted =
-                pool.map(each -> resources.find(Type.POOL, each).spec());
+                pool.map(each -> resources.find(GuestKinds.POOL, each).spec());
         Predicate<String> hasQemu =
                 id -> ObservedNode.of(resources.view(), id).machines().isPresent();
         return node
-                .map(each -> List.of(resources.find(Type.NODE, each).id()))
-                .orElseGet(() -> resources.view().ids(Kind.NODE))
+                .map(each -> List.of(resources.find(CoreKinds.NODE, each).id()))
+                .orElseGet(() -> resources.view().ids(CoreKinds.NODE))
                 .stream()
                 .filter(workers::isOpen)
                 .filter(id -> wanted.map(spec -> spec.nodes().contains(id)).orElse(true))

@@ -1,31 +1,32 @@
 package dev.covey.master.guests.archives;
 
-import dev.covey.master.guests.instances.ImageChecks;
-import dev.covey.master.guests.instances.IpAddressAllocator;
-import dev.covey.master.guests.instances.SealedEnvironment;
-import dev.covey.master.guests.instances.SecretBindings;
+import dev.covey.master.guests.images.ImageChecks;
+import dev.covey.master.guests.networks.IpAddressAllocator;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.VolumeRoom;
+import dev.covey.master.guests.secrets.SealedEnvironment;
+import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.Claim;
-import dev.covey.model.ClaimUse;
 import dev.covey.model.DisplayNames;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.claims.Claim;
+import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -68,9 +69,9 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
     }
 
     Command createVolumes(InstanceManifest manifest) {
-        return new Step(Kind.VOLUME, "create", context -> {
+        return new Step(GuestKinds.VOLUME, "create", context -> {
             TransactionBuilder builder = context.newTransaction();
-            NodePurpose.INSTANCES.require("node", context.resources().require(Type.NODE, node));
+            NodePurpose.INSTANCES.require("node", context.resources().require(CoreKinds.NODE, node));
             long reserved = 0;
             Set<String> names = new HashSet<>();
             for (int i = 0; i < manifest.disks().size(); i++) {
@@ -93,7 +94,7 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
                 ? DisplayNames.prefix(target.name(), 45) + "-root"
                 : DisplayNames.prefix(target.name(), 25) + "-" + DisplayNames.prefix(disk.name(), 25);
         String name = Stream.of(root ? prefixed : disk.name(), prefixed)
-                .filter(each -> resources.named(Type.VOLUME, each).isEmpty() && !taken.contains(each))
+                .filter(each -> resources.named(GuestKinds.VOLUME, each).isEmpty() && !taken.contains(each))
                 .findFirst()
                 .orElse("%s-%.8s".formatted(prefixed, id));
         taken.add(name);
@@ -102,9 +103,9 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
 
     private String pool(Resources resources, InstanceManifest.Disk disk, TransactionBuilder builder) {
         return target.pool()
-                .map(name -> resources.find(Type.POOL, name))
+                .map(name -> resources.find(GuestKinds.POOL, name))
                 .or(() -> resources
-                        .named(Type.POOL, disk.pool())
+                        .named(GuestKinds.POOL, disk.pool())
                         .filter(pool -> pool.spec().nodes().contains(node)))
                 .map(pool -> expected(pool, builder))
                 .orElse("");
@@ -113,7 +114,7 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
     /** Returns the ports of a manifest that a new instance on the worker cannot have for a use. */
     List<Integer> takenPorts(Resources resources, InstanceManifest manifest, ClaimUse use) {
         ClaimRegistry claims = ClaimRegistry.of(resources);
-        var copy = new Claim.Owner(new Key(Kind.INSTANCE, ""), "the copy");
+        var copy = new Claim.Owner(new Key(GuestKinds.INSTANCE, ""), "the copy");
         return manifest.ports().stream()
                 .map(PublishedPort::outside)
                 .filter(port -> !claims.isFree(copy.port(node, port, use).waiting(use == ClaimUse.STOPPED_INSTANCE)))
@@ -122,15 +123,15 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
     }
 
     Command createInstance(InstanceManifest manifest, boolean running, StoreSealer seals) {
-        return new Step(Kind.INSTANCE, "create", context -> {
+        return new Step(GuestKinds.INSTANCE, "create", context -> {
             Resources resources = context.resources();
             TransactionBuilder builder = context.newTransaction();
             ResourceMeta meta = ResourceMeta.first(instanceId(operation), target.name(), context.now())
                     .labelled(manifest.labels());
-            Key key = new Key(Kind.INSTANCE, meta.id());
+            Key key = new Key(GuestKinds.INSTANCE, meta.id());
             List<VolumeMount> mounts = new ArrayList<>();
             for (InstanceManifest.Disk disk : manifest.disks()) {
-                var volume = resources.require(Type.VOLUME, volumes.get(mounts.size()));
+                var volume = resources.require(GuestKinds.VOLUME, volumes.get(mounts.size()));
                 builder.update(volume, volume.spec().filledBy("").attachedTo(meta.id()));
                 mounts.add(new VolumeMount(volume.id(), disk.path(), disk.serial()));
             }
@@ -160,22 +161,22 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
     private static LaunchSettings setting(
             Resources resources, InstanceManifest.Access access, String instance, TransactionBuilder builder) {
         String network = resources
-                .named(Type.NETWORK, access.network())
+                .named(GuestKinds.NETWORK, access.network())
                 .map(found -> expected(found, builder))
                 .orElse("");
         String address = "";
         if (!network.isEmpty()) {
             address = IpAddressAllocator.of(resources, network).next(instance);
-            builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE)); // nobody else gets the address
+            builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE)); // nobody else gets the address
         }
         String keypair = resources
-                .named(Type.KEYPAIR, access.keypair())
+                .named(GuestKinds.KEYPAIR, access.keypair())
                 .map(found -> expected(found, builder))
                 .orElse("");
         Map<String, Optional<String>> secrets = new HashMap<>();
         access.secrets()
-                .forEach((target, id) ->
-                        secrets.put(target, resources.get(Type.SECRET, id).map(found -> expected(found, builder))));
+                .forEach((target, id) -> secrets.put(
+                        target, resources.get(GuestKinds.SECRET, id).map(found -> expected(found, builder))));
         return new LaunchSettings(
                 "",
                 network,
@@ -189,16 +190,16 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
 
     /** Removes what no instance has taken over. */
     Command discard() {
-        return new Step(Kind.VOLUME, "delete", context -> {
+        return new Step(GuestKinds.VOLUME, "delete", context -> {
             Resources resources = context.resources();
-            TransactionBuilder builder = context.newTransaction().expectUnchanged(Key.specPrefix(Kind.INSTANCE));
+            TransactionBuilder builder = context.newTransaction().expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE));
             volumes.stream()
-                    .flatMap(id -> resources.get(Type.VOLUME, id).stream())
+                    .flatMap(id -> resources.get(GuestKinds.VOLUME, id).stream())
                     .filter(volume -> !volume.spec().filling().isEmpty())
                     .forEach(volume -> PlacedVolume.of(resources, volume).delete(builder));
             resources
-                    .named(Type.IMAGE, image())
-                    .filter(image -> resources.list(Type.INSTANCE).stream()
+                    .named(GuestKinds.IMAGE, image())
+                    .filter(image -> resources.list(GuestKinds.INSTANCE).stream()
                             .noneMatch(user -> user.spec().image().equals(image.id())))
                     .ifPresent(builder::delete);
             return plan(builder);
@@ -206,7 +207,7 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
     }
 
     private CommandPlan plan(TransactionBuilder builder) {
-        return CommandPlan.of(builder, new Key(Kind.OPERATION, operation), "for instance " + target.name());
+        return CommandPlan.of(builder, new Key(CoreKinds.OPERATION, operation), "for instance " + target.name());
     }
 
     private static String expected(Resource<?, ?> resource, TransactionBuilder builder) {

@@ -1,13 +1,14 @@
 package dev.covey.master.guests.archives;
 
-import dev.covey.master.guests.instances.ImageReceiver;
+import dev.covey.master.guests.images.ImageReceiver;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.ClaimUse;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.ImageSpec;
 import dev.covey.model.Type;
+import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveRequest;
@@ -94,7 +95,7 @@ public record InstanceCopyJob(
                 .toList();
         String result = "instance '%s'".formatted(target.name());
         if (job.resources()
-                .get(Type.INSTANCE, CopyPlanner.instanceId(job.operation()))
+                .get(GuestKinds.INSTANCE, CopyPlanner.instanceId(job.operation()))
                 .isPresent()) {
             return result;
         }
@@ -130,7 +131,7 @@ public record InstanceCopyJob(
             throws InterruptedException, IOException {
         InstanceManifest manifest =
                 Json.read(Json.utf8(transfer.next().getArchive().getManifest()), InstanceManifest.class);
-        if (job.resources().get(Type.VOLUME, planner.volumes().getFirst()).isEmpty()) {
+        if (job.resources().get(GuestKinds.VOLUME, planner.volumes().getFirst()).isEmpty()) {
             images.steps().run(job, "volumes", planner.createVolumes(manifest));
         }
         int filled = transfer.next().getArchive().getFilledDisks();
@@ -155,10 +156,10 @@ public record InstanceCopyJob(
     private void create(JobContext job, CopyPlanner planner, InstanceManifest manifest) throws InterruptedException {
         job.stage(CREATE);
         Resources resources = job.resources();
-        noteMissing(job, Type.NETWORK, manifest.access().network());
-        noteMissing(job, Type.KEYPAIR, manifest.access().keypair());
+        noteMissing(job, GuestKinds.NETWORK, manifest.access().network());
+        noteMissing(job, GuestKinds.KEYPAIR, manifest.access().keypair());
         if (manifest.access().secrets().values().stream()
-                .anyMatch(id -> resources.get(Type.SECRET, id).isEmpty())) {
+                .anyMatch(id -> resources.get(GuestKinds.SECRET, id).isEmpty())) {
             job.log("The original used secrets that this cluster does not have."
                     + " Add others with 'covey instance update --secret'.");
         }

@@ -5,17 +5,18 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceOptions;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
-import dev.covey.model.SecretBinding;
 import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.ContainerPrivileges;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.SecretBinding;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -106,8 +107,8 @@ public record InstanceManifest(
 
     /** Finds an instance, and refuses one that cannot be copied. */
     public static Resource<WorkerInstanceSpec, InstanceStatus> find(Resources resources, String name) {
-        WorkerInstanceCheck.expect(resources.find(Type.INSTANCE, name));
-        var instance = resources.find(Type.WORKER_INSTANCE, name);
+        WorkerInstanceCheck.expect(resources.find(GuestKinds.INSTANCE, name));
+        var instance = resources.find(GuestKinds.WORKER_INSTANCE, name);
         obstacle(resources, instance).ifPresent(why -> {
             throw CommandPreconditions.conflict(
                     "not_copyable", "Cannot copy instance '%s': %s.".formatted(instance.name(), why));
@@ -126,13 +127,13 @@ public record InstanceManifest(
         var source = ArchiveRequest.InstanceSource.newBuilder().setId(instance.id());
         List<Disk> disks = new ArrayList<>();
         for (VolumeMount mount : instance.spec().options().volumes()) {
-            var volume = resources.require(Type.VOLUME, mount.volume());
+            var volume = resources.require(GuestKinds.VOLUME, mount.volume());
             source.addVolumes(volume.id()).addSizes(volume.spec().bytes());
             disks.add(new Disk(
                     volume.name(),
                     mount.path(),
                     volume.spec().bytes(),
-                    nameOf(resources, Type.POOL, volume.spec().pool()),
+                    nameOf(resources, GuestKinds.POOL, volume.spec().pool()),
                     mount.serialOr(volume.name())));
         }
         source.setManifest(Json.text(of(resources, instance, disks, seals)));
@@ -160,8 +161,8 @@ public record InstanceManifest(
                 spec.ports(),
                 spec.kind(),
                 new Access(
-                        nameOf(resources, Type.NETWORK, spec.setting().network()),
-                        nameOf(resources, Type.KEYPAIR, spec.setting().keypair()),
+                        nameOf(resources, GuestKinds.NETWORK, spec.setting().network()),
+                        nameOf(resources, GuestKinds.KEYPAIR, spec.setting().keypair()),
                         spec.setting().privileges(),
                         spec.setting().secrets().stream()
                                 .collect(Collectors.toMap(SecretBinding::target, SecretBinding::secret))),

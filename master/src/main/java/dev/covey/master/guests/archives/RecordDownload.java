@@ -3,9 +3,10 @@ package dev.covey.master.guests.archives;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.TimeOrderedIds;
 
 /**
@@ -16,7 +17,7 @@ import dev.covey.runtime.resource.TimeOrderedIds;
 public record RecordDownload(Key subject, String what) implements Command {
     @Override
     public Kind kind() {
-        return Kind.INSTANCE;
+        return GuestKinds.INSTANCE;
     }
 
     @Override

@@ -1,25 +1,26 @@
 package dev.covey.master.guests.backups;
 
 import dev.covey.master.guests.archives.ArchiveTransfer;
-import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.master.platform.operations.OperationParameters;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.InstanceStatus;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Key;
 import dev.covey.model.NoStatus;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.RepositorySchedule;
-import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.RepositorySchedule;
+import dev.covey.model.guests.storage.RepositorySpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.NodeRequest;
@@ -49,7 +50,8 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
     RepositorySpec with(RepositorySchedule other, Resources resources, Instant now) {
         Map<String, String> ids = new TreeMap<>();
         other.instances()
-                .forEach(each -> resources.named(Type.INSTANCE, each).ifPresent(found -> ids.put(each, found.id())));
+                .forEach(each ->
+                        resources.named(GuestKinds.INSTANCE, each).ifPresent(found -> ids.put(each, found.id())));
         return spec.scheduled(other, ids, now);
     }
 
@@ -59,8 +61,8 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
      */
     Optional<Resource<WorkerInstanceSpec, InstanceStatus>> instance(Resources resources, String scheduledName) {
         return resources
-                .get(Type.WORKER_INSTANCE, spec.instanceIds().getOrDefault(scheduledName, ""))
-                .or(() -> resources.named(Type.WORKER_INSTANCE, scheduledName));
+                .get(GuestKinds.WORKER_INSTANCE, spec.instanceIds().getOrDefault(scheduledName, ""))
+                .or(() -> resources.named(GuestKinds.WORKER_INSTANCE, scheduledName));
     }
 
     /** Returns the schedule with the names that its instances have now. */
@@ -92,7 +94,7 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
 
     /** Returns the id of a worker that can open it: a ready one, and one with instances if possible. */
     String worker(Resources resources) {
-        Set<String> busy = resources.list(Type.WORKER_INSTANCE).stream()
+        Set<String> busy = resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .flatMap(instance -> instance.status().stream())
                 .map(InstanceStatus::node)
                 .collect(Collectors.toSet());
@@ -105,7 +107,7 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
 
     /** Returns the ready workers that should be able to open it. */
     Stream<Resource<NodeSpec, NodeStatus>> workers(Resources resources) {
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .filter(each -> each.spec().serves(NodePurpose.INSTANCES)
                         && (spec.node().isEmpty() || each.id().equals(spec.node())))
                 .filter(each -> each.status()

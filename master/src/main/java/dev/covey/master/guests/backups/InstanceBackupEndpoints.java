@@ -6,7 +6,6 @@ import dev.covey.master.guests.archives.CheckedOperation;
 import dev.covey.master.guests.archives.CopyInstanceRequest;
 import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.guests.archives.RecordDownload;
-import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -25,12 +24,13 @@ import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.RepositorySchedule;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.storage.RepositorySchedule;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveRequest;
@@ -144,7 +144,7 @@ public record InstanceBackupEndpoints(
     }
 
     private BackupRepository repository(ApiCall call) {
-        return BackupRepository.of(executor.reader().local().find(Type.REPOSITORY, call.variable("repository")));
+        return BackupRepository.of(executor.reader().local().find(GuestKinds.REPOSITORY, call.variable("repository")));
     }
 
     private ApiResponse list(ApiCall call) {
@@ -195,13 +195,13 @@ public record InstanceBackupEndpoints(
                                     name,
                                     type -> action != RepositoryJob.Action.VERIFY
                                             || !type.equals(RepositoryJob.RESTORE));
-                            builder.expectUnchanged(Key.specPrefix(Kind.OPERATION));
+                            builder.expectUnchanged(Key.specPrefix(CoreKinds.OPERATION));
                         }));
     }
 
     /** Refuses while an operation of these types uses a repository. */
     static void requireIdle(Resources resources, String name, Predicate<String> types) {
-        BackupRepository.of(resources.find(Type.REPOSITORY, name))
+        BackupRepository.of(resources.find(GuestKinds.REPOSITORY, name))
                 .unfinished(resources, types)
                 .ifPresent(operation -> {
                     throw CommandPreconditions.conflict(

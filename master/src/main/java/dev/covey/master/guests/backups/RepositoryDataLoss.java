@@ -3,10 +3,10 @@ package dev.covey.master.guests.backups;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.master.platform.operations.StartOperation;
-import dev.covey.model.Kind;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.RepositorySchedule;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.RepositorySchedule;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,8 +16,8 @@ public final class RepositoryDataLoss {
     /** The rules, for the API's command runner. */
     public static final List<DataLossRule> RULES = List.of(
             StartOperation.destroying(RepositoryJob.Action.DELETE.type, RepositoryDataLoss::ofDeletion),
-            new DataLossRule(Kind.REPOSITORY, RepositoryDataLoss::ofRetention),
-            new DataLossRule(Kind.NODE, RepositoryDataLoss::ofNode));
+            new DataLossRule(GuestKinds.REPOSITORY, RepositoryDataLoss::ofRetention),
+            new DataLossRule(CoreKinds.NODE, RepositoryDataLoss::ofNode));
 
     private RepositoryDataLoss() {}
 
@@ -28,10 +28,10 @@ public final class RepositoryDataLoss {
     }
 
     private static Stream<String> ofNode(String id, Resources before, Resources after) {
-        return before.stream(Type.REPOSITORY)
+        return before.stream(GuestKinds.REPOSITORY)
                 .filter(repository -> repository.spec().node().equals(id)
                         && repository.spec().bucket().isEmpty()
-                        && after.get(Type.NODE, id).isEmpty())
+                        && after.get(CoreKinds.NODE, id).isEmpty())
                 .map(repository ->
                         "The backups in repository '%s' leave the cluster with this worker, which has them in %s."
                                 .formatted(repository.name(), repository.spec().to()))
@@ -39,9 +39,9 @@ public final class RepositoryDataLoss {
     }
 
     private static Stream<String> ofRetention(String id, Resources before, Resources after) {
-        return before.get(Type.REPOSITORY, id).stream()
+        return before.get(GuestKinds.REPOSITORY, id).stream()
                 .map(BackupRepository::of)
-                .filter(old -> after.get(Type.REPOSITORY, id)
+                .filter(old -> after.get(GuestKinds.REPOSITORY, id)
                         .filter(next ->
                                 keepsFewer(next.spec().schedule(), old.spec().schedule()))
                         .isPresent())

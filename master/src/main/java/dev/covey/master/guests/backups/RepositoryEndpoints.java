@@ -2,7 +2,6 @@ package dev.covey.master.guests.backups;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.archives.InstanceManifest;
-import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -22,21 +21,23 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
-import dev.covey.model.BackupSchedule;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Destination;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
-import dev.covey.model.NodePurpose;
 import dev.covey.model.ProblemException;
-import dev.covey.model.RepositorySchedule;
-import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.storage.RepositorySchedule;
+import dev.covey.model.guests.storage.RepositorySpec;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -51,7 +52,7 @@ import java.util.stream.Stream;
 /** The REST endpoints that add, schedule and remove repositories for backups of instances. */
 public record RepositoryEndpoints(
         CommandExecutor executor, KindEndpoints kinds, NodeRequestBroker broker, StoreSealer seals, IdGenerator ids) {
-    static final String TAG = Kind.REPOSITORY.plural();
+    static final String TAG = GuestKinds.REPOSITORY.plural();
     static final String ALL = ApiEndpoint.SELF + "/backup-repositories";
     static final String ONE = ALL + "/{repository}";
 
@@ -157,7 +158,10 @@ public record RepositoryEndpoints(
             return new RepositoryView(
                     ResourceHeader.of(resource),
                     spec.to(),
-                    resources.get(Type.NODE, spec.node()).map(Resource::name).orElse(spec.node()),
+                    resources
+                            .get(CoreKinds.NODE, spec.node())
+                            .map(Resource::name)
+                            .orElse(spec.node()),
                     repository.currentSchedule(resources),
                     repository.next(resources, RepositoryJob.Action.SAVE),
                     repository.error(resources, RepositoryJob.Action.SAVE),
@@ -170,7 +174,7 @@ public record RepositoryEndpoints(
             implements Command {
         @Override
         public Kind kind() {
-            return Kind.REPOSITORY;
+            return GuestKinds.REPOSITORY;
         }
 
         @Override
@@ -181,12 +185,14 @@ public record RepositoryEndpoints(
         @Override
         public CommandPlan plan(CommandContext context) {
             FieldChecks.maxCount(
-                    "repositories", context.resources().list(Type.REPOSITORY).size() + 1, MAX_REPOSITORIES);
+                    "repositories",
+                    context.resources().list(GuestKinds.REPOSITORY).size() + 1,
+                    MAX_REPOSITORIES);
             context.resources()
-                    .get(Type.NODE, repository.spec().node())
+                    .get(CoreKinds.NODE, repository.spec().node())
                     .ifPresent(node -> NodePurpose.INSTANCES.require("node", node));
             TransactionBuilder builder = context.newTransaction()
-                    .expectUnchanged(Key.specPrefix(Kind.REPOSITORY))
+                    .expectUnchanged(Key.specPrefix(GuestKinds.REPOSITORY))
                     .create(
                             labels.of(ResourceMeta.first(repository.key().id(), repository.name(), context.now())),
                             repository.with(schedule, context.resources(), context.now()));
@@ -197,7 +203,7 @@ public record RepositoryEndpoints(
     /** Returns the endpoints. Creating is hand-written, because a worker opens the repository first. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(Type.REPOSITORY, RepositoryView.class)
+                ResourceKind.of(GuestKinds.REPOSITORY, RepositoryView.class)
                         .update(
                                 "Changes a repository's schedule, retention and labels.",
                                 ScheduleRepositoryRequest.class,
@@ -223,7 +229,7 @@ public record RepositoryEndpoints(
         BackupRepository repository = describe(resources, body);
         var command = new CreateRepository(repository, RepositorySchedule.DEFAULT, new LabelPatch(body.labels()));
         // Opening a repository creates it, so a dry run cannot check that.
-        if (resources.named(Type.REPOSITORY, body.name()).isEmpty() && !call.isDryRun()) {
+        if (resources.named(GuestKinds.REPOSITORY, body.name()).isEmpty() && !call.isDryRun()) {
             CommandPlan _ = executor.dryRun(call, call.caller().actor(), command::plan);
             broker.ask(
                             repository.worker(resources),
@@ -277,7 +283,7 @@ public record RepositoryEndpoints(
                 body.passphrase().length() >= 8 && InstanceSpec.isText(body.passphrase()),
                 "passphrase",
                 "must have at least 8 characters.");
-        Key key = new Key(Kind.REPOSITORY, ids.id());
+        Key key = new Key(GuestKinds.REPOSITORY, ids.id());
         String row = key.specRow();
         Optional<BackupSchedule.BucketAccess> bucket = Optional.empty();
         if (body.to().startsWith(BackupSchedule.BUCKET)) {
@@ -312,7 +318,7 @@ public record RepositoryEndpoints(
     private static String node(Resources resources, AddRepositoryRequest body, boolean bucket) {
         boolean shared = body.shared().orElse(false);
         if (body.node().isPresent()) {
-            var node = resources.find(Type.NODE, body.node().orElseThrow());
+            var node = resources.find(CoreKinds.NODE, body.node().orElseThrow());
             NodePurpose.INSTANCES.require("node", node);
             FieldChecks.require(!shared, "node", "cannot be set for a shared repository.");
             return node.id();
@@ -320,7 +326,7 @@ public record RepositoryEndpoints(
         if (shared) {
             return "";
         }
-        var workers = resources.list(Type.NODE).stream()
+        var workers = resources.list(CoreKinds.NODE).stream()
                 .filter(node -> node.spec().serves(NodePurpose.INSTANCES))
                 .toList();
         FieldChecks.require(

@@ -4,21 +4,21 @@ import dev.covey.master.guests.archives.ArchiveTransfer;
 import dev.covey.master.guests.archives.CopyInstanceRequest;
 import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.guests.archives.InstanceManifest;
-import dev.covey.master.guests.instances.ImageReceiver;
-import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.guests.images.ImageReceiver;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.InstanceStatus;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.RepositorySchedule;
-import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.RepositorySchedule;
+import dev.covey.model.guests.storage.RepositorySpec;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveRequest;
@@ -104,7 +104,7 @@ public final class RepositoryJob implements OperationJob {
     }
 
     private static BackupRepository repository(JobContext job, String name) {
-        return BackupRepository.of(job.resources().find(Type.REPOSITORY, name));
+        return BackupRepository.of(job.resources().find(GuestKinds.REPOSITORY, name));
     }
 
     @Override
@@ -194,7 +194,7 @@ public final class RepositoryJob implements OperationJob {
             JobContext job, BackupRepository repository, List<String> failures) {
         Resources resources = job.resources();
         Stream<Resource<WorkerInstanceSpec, InstanceStatus>> all =
-                resources.list(Type.WORKER_INSTANCE).stream().sorted(Comparator.comparing(Resource::name));
+                resources.list(GuestKinds.WORKER_INSTANCE).stream().sorted(Comparator.comparing(Resource::name));
         List<String> ids = job.parameters(Parameters.class).instances();
         if (!ids.isEmpty()) {
             return all.filter(instance -> ids.contains(instance.id())).toList();
@@ -207,7 +207,7 @@ public final class RepositoryJob implements OperationJob {
         List<Resource<WorkerInstanceSpec, InstanceStatus>> named = new ArrayList<>();
         for (String name : repository.currentSchedule(resources).instances()) {
             resources
-                    .named(Type.WORKER_INSTANCE, name)
+                    .named(GuestKinds.WORKER_INSTANCE, name)
                     .ifPresentOrElse(
                             named::add,
                             () -> failures.add("There is no instance '%s'. Restore it, or take it out of the schedule."

@@ -3,7 +3,7 @@ package dev.covey.master.guests.backups;
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
 
@@ -29,7 +29,7 @@ public record RepositoryWorkload() implements WorkloadKind {
 
     @Override
     public Stream<String> namesOn(Resources resources, String node) {
-        return resources.stream(Type.REPOSITORY)
+        return resources.stream(GuestKinds.REPOSITORY)
                 .filter(repository -> repository.spec().node().equals(node))
                 .map(Resource::name);
     }

@@ -3,12 +3,12 @@ package dev.covey.master.guests.backups;
 import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.master.platform.operations.RecurringOperation;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreRow;
@@ -29,12 +29,12 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.REPOSITORY), Key.statusPrefix(Kind.NODE));
+        return Set.of(Key.specPrefix(GuestKinds.REPOSITORY), Key.statusPrefix(CoreKinds.NODE));
     }
 
     @Override
     public Collection<String> keys(StoreView view) {
-        return view.list(Key.specPrefix(Kind.REPOSITORY)).stream()
+        return view.list(Key.specPrefix(GuestKinds.REPOSITORY)).stream()
                 .map(StoreRow::id)
                 .toList();
     }
@@ -43,9 +43,9 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
     public Optional<Run> next(String key, ReconcileContext context) {
         Resources resources = context.untrackedResources();
         return context.resources()
-                .get(Type.REPOSITORY, key)
+                .get(GuestKinds.REPOSITORY, key)
                 .map(BackupRepository::of)
-                .filter(_ -> resources.stream(Type.NODE).noneMatch(ScheduledRepositoryJobs::isRestartingWorker))
+                .filter(_ -> resources.stream(CoreKinds.NODE).noneMatch(ScheduledRepositoryJobs::isRestartingWorker))
                 .filter(repository ->
                         repository.unfinished(resources, _ -> true).isEmpty())
                 // If both are due at the same time, the backup goes first.

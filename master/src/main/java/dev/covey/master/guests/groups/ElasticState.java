@@ -1,7 +1,7 @@
 package dev.covey.master.guests.groups;
 
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.InstanceSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;

@@ -1,9 +1,9 @@
 package dev.covey.master.guests.groups;
 
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class ElasticWorkerSetup {
 
     /** The node that an instance has become. */
     public static Optional<Resource<NodeSpec, NodeStatus>> node(Resources resources, String instance) {
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .filter(node -> instance.equals(node.meta().labels().get(LABEL)))
                 .findFirst();
     }

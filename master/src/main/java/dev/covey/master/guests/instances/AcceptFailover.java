@@ -6,12 +6,12 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeStatus;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -26,7 +26,7 @@ public record AcceptFailover(String instance) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.INSTANCE;
+        return GuestKinds.INSTANCE;
     }
 
     @Override
@@ -37,7 +37,7 @@ public record AcceptFailover(String instance) implements Command {
     @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
-        Resource<WorkerInstanceSpec, InstanceStatus> found = resources.find(Type.WORKER_INSTANCE, instance);
+        Resource<WorkerInstanceSpec, InstanceStatus> found = resources.find(GuestKinds.WORKER_INSTANCE, instance);
         List<PlacedVolume> blocked = PlacedVolume.attachedTo(resources, found.spec()).stream()
                 .filter(volume -> !volume.isUnverified(resources.view()))
                 .filter(volume -> volume.resource()

@@ -1,14 +1,15 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.InstanceSpec.Placement;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec.Placement;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 
 /**
@@ -23,7 +24,7 @@ final class AffinityValidator {
     static Placement feasible(Resources resources, Placement placement) {
         Placement found = preferring(resources, placement.node().isEmpty() ? placement : at(resources, placement));
         if (!placement.together().isEmpty()) {
-            resources.list(Type.WORKER_INSTANCE).stream()
+            resources.list(GuestKinds.WORKER_INSTANCE).stream()
                     .filter(other -> other.spec().placement().together().equals(placement.together()))
                     .forEach(other -> agree(found, other));
         }
@@ -31,7 +32,7 @@ final class AffinityValidator {
     }
 
     private static Placement at(Resources resources, Placement placement) {
-        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, placement.node());
+        Resource<NodeSpec, NodeStatus> node = resources.find(CoreKinds.NODE, placement.node());
         NodePurpose.INSTANCES.require("node", node);
         String zone = node.spec().zone();
         FieldChecks.that(
@@ -51,7 +52,7 @@ final class AffinityValidator {
                 placement.node().isEmpty() && placement.together().isEmpty(),
                 "prefer",
                 "cannot be combined with a fixed node or with keeping instances together.");
-        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, placement.prefer());
+        Resource<NodeSpec, NodeStatus> node = resources.find(CoreKinds.NODE, placement.prefer());
         FieldChecks.that(node.spec().worker(), "prefer", "a worker", node.name());
         return new Placement("", placement.zone(), placement.apart(), placement.together(), node.id());
     }

@@ -14,17 +14,17 @@ import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.master.platform.kinds.RequestOption;
-import dev.covey.model.CloudServerSpec;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.CloudServerSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -53,7 +53,7 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
 
     @Override
     public Kind kind() {
-        return Kind.INSTANCE;
+        return GuestKinds.INSTANCE;
     }
 
     @Override
@@ -63,7 +63,7 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        var old = context.resources().find(Type.INSTANCE, instance);
+        var old = context.resources().find(GuestKinds.INSTANCE, instance);
         MemberRequests.requireAdminForNode(context.resources(), old.spec(), context.actor());
         TransactionBuilder builder = context.newTransaction();
         if (request.settings().running().isPresent()) {
@@ -165,7 +165,7 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
         Optional<String> name = request.name()
                 .map(each -> DisplayNames.prefix(each, 45) + "-root")
                 .filter(other -> root.name().startsWith(DisplayNames.prefix(oldName, 45))
-                        && resources.named(Type.VOLUME, other).isEmpty());
+                        && resources.named(GuestKinds.VOLUME, other).isEmpty());
         if (grows || name.isPresent()) {
             builder.update(
                     root.resource(),

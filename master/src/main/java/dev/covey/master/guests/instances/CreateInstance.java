@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.guests.images.ImageChecks;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.Command;
@@ -10,19 +11,19 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
-import dev.covey.model.PoolSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -72,7 +73,7 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
 
     @Override
     public Kind kind() {
-        return Kind.INSTANCE;
+        return GuestKinds.INSTANCE;
     }
 
     @Override
@@ -93,7 +94,7 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
                 "image",
                 machine ? "must be a container image." : "must be a qcow2, raw or ISO image for a virtual machine.");
         ResourceMeta meta = context.newMeta(request.name());
-        Key key = new Key(Kind.INSTANCE, meta.id());
+        Key key = new Key(GuestKinds.INSTANCE, meta.id());
         TransactionBuilder builder = context.newTransaction();
         WorkerInstanceSpec spec = new InstanceEditor(resources, key, request.settings(), seals)
                 .apply(InstanceEditor.defaults(resources, image, placement(resources, builder)), builder);
@@ -128,7 +129,7 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
                 request.together().orElse(""),
                 request.prefer().orElse(""));
         if (!wanted.together().isEmpty()) {
-            builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE)); // against conflicting constraints
+            builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE)); // against conflicting constraints
         }
         return AffinityValidator.feasible(resources, wanted);
     }
@@ -141,12 +142,13 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
             TransactionBuilder builder) {
         long bytes = InstanceShape.size(context.resources(), spec).diskBytes();
         Optional<Resource<PoolSpec, NoStatus>> pool =
-                request.pool().map(name -> context.resources().find(Type.POOL, name));
+                request.pool().map(name -> context.resources().find(GuestKinds.POOL, name));
         var origin = new VolumeSpec.Origin("", image.spec().layout().isDisk() ? image.id() : "", "");
         String id = context.ids().id();
         String name = DisplayNames.prefix(instance.name(), 49) + "-root";
         // A renamed instance keeps the name of its root volume.
-        String free = context.resources().named(Type.VOLUME, name).isEmpty() ? name : "%s-%.8s".formatted(name, id);
+        String free =
+                context.resources().named(GuestKinds.VOLUME, name).isEmpty() ? name : "%s-%.8s".formatted(name, id);
         builder.create(
                 ResourceMeta.first(id, free, context.now()),
                 VolumeSpec.of(

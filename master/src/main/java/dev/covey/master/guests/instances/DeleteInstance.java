@@ -1,15 +1,16 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.guests.instances.status.OwnDiskSearch;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
-import dev.covey.model.MemberRequest;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.MemberRequest;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 
@@ -23,7 +24,7 @@ public record DeleteInstance(String instance) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.INSTANCE;
+        return GuestKinds.INSTANCE;
     }
 
     @Override
@@ -33,7 +34,7 @@ public record DeleteInstance(String instance) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        var old = context.resources().find(Type.INSTANCE, instance);
+        var old = context.resources().find(GuestKinds.INSTANCE, instance);
         MemberRequests.requireAdminForNode(context.resources(), old.spec(), context.actor());
         if (MemberRequests.cluster(context.resources(), old.spec()).isPresent()) {
             InstanceSpec marked = MemberRequests.requesting(old.spec(), MemberRequest.MemberAction.DELETE, context);

@@ -2,13 +2,14 @@ package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ReleaseRun;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.LifecyclePolicy;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -55,7 +56,7 @@ public final class FailureHistoryController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.statusPrefix(Kind.INSTANCE));
+        return Set.of(Key.statusPrefix(GuestKinds.INSTANCE));
     }
 
     @Override
@@ -116,7 +117,7 @@ public final class FailureHistoryController implements Controller {
 
     private static List<InstanceFailure> current(Resources resources, Instant now) {
         Set<String> unhealthy = unhealthy(resources, now);
-        Stream<InstanceFailure> instances = resources.list(Type.INSTANCE).stream()
+        Stream<InstanceFailure> instances = resources.list(GuestKinds.INSTANCE).stream()
                 .filter(instance -> !instance.spec().runsInCloud())
                 .filter(instance -> isIn(instance, InstanceStatus.State.FAILED)
                         || (isIn(instance, InstanceStatus.State.RUNNING) && unhealthy.contains(instance.id())))
@@ -138,7 +139,10 @@ public final class FailureHistoryController implements Controller {
                         run.name(),
                         "",
                         run.node(),
-                        resources.get(Type.NODE, run.node()).map(Resource::name).orElse(""),
+                        resources
+                                .get(CoreKinds.NODE, run.node())
+                                .map(Resource::name)
+                                .orElse(""),
                         run.message(),
                         run.since()));
     }
@@ -148,11 +152,11 @@ public final class FailureHistoryController implements Controller {
     }
 
     private static Set<String> unhealthy(Resources resources, Instant now) {
-        return resources.list(Type.CLUSTER).stream()
-                .filter(cluster -> cluster.spec().elastic().isPresent())
+        return resources.list(CoreKinds.CLUSTER).stream()
+                .filter(cluster -> ElasticSpec.of(cluster.spec()).isPresent())
                 .flatMap(cluster -> ElasticState.of(resources.view(), cluster.id()).stream()
-                        .flatMap(state ->
-                                unhealthy(cluster.spec().elastic().orElseThrow().lifecycle(), state, now)))
+                        .flatMap(state -> unhealthy(
+                                ElasticSpec.of(cluster.spec()).orElseThrow().lifecycle(), state, now)))
                 .collect(Collectors.toSet());
     }
 
@@ -182,11 +186,11 @@ public final class FailureHistoryController implements Controller {
                 instance.id(),
                 instance.name(),
                 resources
-                        .get(Type.IMAGE, instance.spec().image())
+                        .get(GuestKinds.IMAGE, instance.spec().image())
                         .map(Resource::name)
                         .orElse(""),
                 status.node(),
-                resources.get(Type.NODE, status.node()).map(Resource::name).orElse(""),
+                resources.get(CoreKinds.NODE, status.node()).map(Resource::name).orElse(""),
                 status.state() == InstanceStatus.State.FAILED ? status.why() : UNHEALTHY,
                 now);
     }

@@ -11,11 +11,11 @@ import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
-import dev.covey.model.FlavorSpec;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
-import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 
 /** Flavors, the sizes of instances. */
@@ -28,7 +28,7 @@ public final class FlavorKind {
 
     /** Returns the declaration. */
     public static ResourceKind<FlavorSpec, NoStatus> declare() {
-        return ResourceKind.of(Type.FLAVOR, FlavorView.class)
+        return ResourceKind.of(GuestKinds.FLAVOR, FlavorView.class)
                 .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(FlavorSpec.class))
                 .delete("Deletes a flavor that no instance uses.")
@@ -50,8 +50,9 @@ public final class FlavorKind {
                         RoomView.class),
                 call -> {
                     Resources resources = executor.reading(call).resources();
-                    FlavorSpec flavor =
-                            resources.find(Type.FLAVOR, call.variable("flavor")).spec();
+                    FlavorSpec flavor = resources
+                            .find(GuestKinds.FLAVOR, call.variable("flavor"))
+                            .spec();
                     return ApiResponse.json(new RoomView(new WorkerInventory(resources, _ -> false)
                             .scheduler()
                             .countFitting(ResourceRequirements.of(flavor), MAX_ROOM)));

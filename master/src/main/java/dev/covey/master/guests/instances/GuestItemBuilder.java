@@ -1,30 +1,31 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.guests.instances.status.OwnDiskSearch;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.PlacedItem;
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceOptions;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.MachineSettings;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.SecretBinding;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.MachineSettings;
+import dev.covey.model.guests.SecretBinding;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.InstanceItem;
@@ -135,7 +136,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                         .setSource(pool.source())));
         volume.snapshots().forEach(snapshot -> item.addSnapshots(snapshot.id()));
         if (item.getCreate()) {
-            resources.get(Type.IMAGE, spec.origin().image()).ifPresent(image -> fill(item, image.spec()));
+            resources.get(GuestKinds.IMAGE, spec.origin().image()).ifPresent(image -> fill(item, image.spec()));
         }
         return item;
     }
@@ -156,13 +157,13 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     }
 
     private Optional<TransferEndpoint> endpoint(String node, String source) {
-        return resources.get(Type.NODE, node).map(found -> endpoint(found, source));
+        return resources.get(CoreKinds.NODE, node).map(found -> endpoint(found, source));
     }
 
     private TransferEndpoint endpoint(Resource<NodeSpec, NodeStatus> node, String source) {
         NodeSpec spec = node.spec();
         String host = resources
-                .get(Type.NODE, source)
+                .get(CoreKinds.NODE, source)
                 .map(from -> spec.addressFrom(from.spec()))
                 .orElse(spec.address());
         return TransferEndpoint.newBuilder()
@@ -256,7 +257,9 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     0,
                     fill(
                                     VolumeItem.newBuilder(),
-                                    resources.require(Type.IMAGE, spec.image()).spec())
+                                    resources
+                                            .require(GuestKinds.IMAGE, spec.image())
+                                            .spec())
                             .setId(item.getId())
                             .setName("root")
                             .setSerial("root")
@@ -294,16 +297,16 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
             item.setRestartPolicy("once");
         }
         if (!spec.image().isEmpty()) {
-            ImageSpec image = resources.require(Type.IMAGE, spec.image()).spec();
+            ImageSpec image = resources.require(GuestKinds.IMAGE, spec.image()).spec();
             item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()));
         }
         String sealedFor = spec.owner()
-                .map(owner -> new Key(Kind.CLUSTER, owner.cluster()))
+                .map(owner -> new Key(CoreKinds.CLUSTER, owner.cluster()))
                 .orElse(instance.key())
                 .specRow();
         Map<String, String> variables = new TreeMap<>();
         resources
-                .get(Type.NODE, node)
+                .get(CoreKinds.NODE, node)
                 .ifPresent(found -> variables.put(HOST, found.spec().publicAddress()));
         spec.environment().forEach((name, value) -> variables.put(name, unsealer.open(sealedFor, value)));
         spec.setting().secrets().forEach(secret -> addSecret(item, secret, variables));
@@ -315,7 +318,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     }
 
     private void addSecret(InstanceItem.Builder item, SecretBinding binding, Map<String, String> variables) {
-        String value = unsealer.open(new Key(Kind.SECRET, binding.secret()).specRow(), binding.value());
+        String value = unsealer.open(new Key(GuestKinds.SECRET, binding.secret()).specRow(), binding.value());
         SecretItem.Builder secret =
                 SecretItem.newBuilder().setId(binding.secret()).setVersion(binding.version());
         if (binding.isFile()) {
@@ -332,14 +335,17 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
             item.setNetwork(NetworkAttachmentItem.newBuilder()
                     .setNetwork(setting.network())
                     .setRange(resources
-                            .require(Type.NETWORK, setting.network())
+                            .require(GuestKinds.NETWORK, setting.network())
                             .spec()
                             .range())
                     .setAddress(setting.address()));
         }
         String keypair = setting.keypair().isEmpty()
                 ? ""
-                : resources.require(Type.KEYPAIR, setting.keypair()).spec().publicKey();
+                : resources
+                        .require(GuestKinds.KEYPAIR, setting.keypair())
+                        .spec()
+                        .publicKey();
         item.setAuthorizedKey((keypair + "\n" + spec.options().sshKey()).strip());
         setting.userData().ifPresent(data -> item.setUserData(unsealer.open(sealedFor, data)));
     }

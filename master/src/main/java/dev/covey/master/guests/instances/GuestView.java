@@ -3,13 +3,13 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.InstanceOptions;
-import dev.covey.model.MachineSettings;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.MachineSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -49,10 +49,10 @@ public record GuestView(
         InstanceOptions options = spec.options();
         // A deleted instance is shown once more, when its flavor may be gone as well.
         Optional<FlavorSpec> size = options.size()
-                .or(() -> resources.get(Type.FLAVOR, spec.flavor()).map(Resource::spec));
+                .or(() -> resources.get(GuestKinds.FLAVOR, spec.flavor()).map(Resource::spec));
         List<MountView> volumes = options.volumes().stream()
                 .flatMap(mount -> resources
-                        .get(Type.VOLUME, mount.volume())
+                        .get(GuestKinds.VOLUME, mount.volume())
                         .map(volume -> new MountView(
                                 volume.id(),
                                 volume.name(),

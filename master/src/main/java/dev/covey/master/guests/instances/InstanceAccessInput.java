@@ -1,10 +1,10 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
+import dev.covey.model.guests.ContainerPrivileges;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.LaunchSettings;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
@@ -20,9 +20,13 @@ public record InstanceAccessInput(String network, String keypair, ContainerPrivi
     public LaunchSettings setting(Resources resources, Optional<SealedSecret> userData) {
         return new LaunchSettings(
                 "",
-                network.isEmpty() ? "" : resources.find(Type.NETWORK, network).id(),
+                network.isEmpty()
+                        ? ""
+                        : resources.find(GuestKinds.NETWORK, network).id(),
                 "",
-                keypair.isEmpty() ? "" : resources.find(Type.KEYPAIR, keypair).id(),
+                keypair.isEmpty()
+                        ? ""
+                        : resources.find(GuestKinds.KEYPAIR, keypair).id(),
                 userData,
                 privileges,
                 LaunchSettings.CpuReporting.NONE);

@@ -1,15 +1,16 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.platform.dispatch.AssignmentSource;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.ObservedStatusRows;
 import dev.covey.master.platform.dispatch.PlacedItem;
-import dev.covey.model.InstanceExit;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceExit;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ExitReport;
 import dev.covey.wire.v1.ItemStatus;
@@ -25,13 +26,13 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
 
     @Override
     public Kind kind() {
-        return Kind.INSTANCE;
+        return GuestKinds.INSTANCE;
     }
 
     @Override
     public List<PlacedItem> build(Resources resources, String id) {
         return resources
-                .get(Type.WORKER_INSTANCE, id)
+                .get(GuestKinds.WORKER_INSTANCE, id)
                 .map(new GuestItemBuilder(resources, context.dependencies().unsealer())::instance)
                 .orElse(List.of());
     }
@@ -48,10 +49,11 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
 
     /** Returns the keys of an instance and its volumes, which a worker must see change together. */
     public static List<Key> withVolumes(Resources resources, String id) {
-        Stream<Key> volumes = resources.get(Type.WORKER_INSTANCE, id).stream()
+        Stream<Key> volumes = resources.get(GuestKinds.WORKER_INSTANCE, id).stream()
                 .flatMap(instance -> instance.spec().options().volumes().stream())
-                .map(mount -> new Key(Kind.VOLUME, mount.volume()));
-        return Stream.concat(Stream.of(new Key(Kind.INSTANCE, id)), volumes).toList();
+                .map(mount -> new Key(GuestKinds.VOLUME, mount.volume()));
+        return Stream.concat(Stream.of(new Key(GuestKinds.INSTANCE, id)), volumes)
+                .toList();
     }
 
     @Override

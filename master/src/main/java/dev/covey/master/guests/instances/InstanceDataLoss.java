@@ -1,13 +1,13 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.platform.command.DataLossRule;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 public final class InstanceDataLoss {
     /** The rules, for the API's command runner. */
     public static final List<DataLossRule> RULES = List.of(
-            new DataLossRule(Kind.INSTANCE, InstanceDataLoss::ofInstance),
-            new DataLossRule(Kind.NODE, InstanceDataLoss::ofNode),
-            new DataLossRule(Kind.IMAGE, InstanceDataLoss::ofImage));
+            new DataLossRule(GuestKinds.INSTANCE, InstanceDataLoss::ofInstance),
+            new DataLossRule(CoreKinds.NODE, InstanceDataLoss::ofNode),
+            new DataLossRule(GuestKinds.IMAGE, InstanceDataLoss::ofImage));
 
     /** Why an instance is created anew on another worker. */
     private enum RecreationReason {
@@ -36,23 +36,23 @@ public final class InstanceDataLoss {
     private InstanceDataLoss() {}
 
     private static Stream<String> ofInstance(String id, Resources before, Resources after) {
-        return before.get(Type.WORKER_INSTANCE, id).stream().flatMap(old -> loss(old, before, after).stream());
+        return before.get(GuestKinds.WORKER_INSTANCE, id).stream().flatMap(old -> loss(old, before, after).stream());
     }
 
     private static Stream<String> ofNode(String id, Resources before, Resources after) {
         if (availability(before, id).equals(availability(after, id))) {
             return Stream.empty();
         }
-        return before.list(Type.WORKER_INSTANCE).stream()
+        return before.list(GuestKinds.WORKER_INSTANCE).stream()
                 .flatMap(old -> loss(old, before, after).stream())
                 .sorted();
     }
 
     /** Other images can be fetched again. */
     private static Stream<String> ofImage(String id, Resources before, Resources after) {
-        return before.get(Type.IMAGE, id).stream()
-                .filter(image ->
-                        image.spec().complete() && after.get(Type.IMAGE, id).isEmpty())
+        return before.get(GuestKinds.IMAGE, id).stream()
+                .filter(image -> image.spec().complete()
+                        && after.get(GuestKinds.IMAGE, id).isEmpty())
                 .flatMap(image -> image.spec().snapshotOf().stream()
                         .map(instance -> "Image '%s', a snapshot of instance '%s', is deleted."
                                 .formatted(image.name(), instance)));
@@ -65,7 +65,7 @@ public final class InstanceDataLoss {
         }
         String disk = "The own disk of instance '%s' ".formatted(old.name());
         Optional<WorkerInstanceSpec> next =
-                after.get(Type.WORKER_INSTANCE, old.id()).map(Resource::spec);
+                after.get(GuestKinds.WORKER_INSTANCE, old.id()).map(Resource::spec);
         String node = old.status().map(InstanceStatus::node).orElse("");
         if (next.isEmpty()) {
             return Optional.of(disk + "is deleted.");
@@ -84,7 +84,7 @@ public final class InstanceDataLoss {
                 : Optional.empty();
     }
 
-    /** Returns why {@link InstanceRescheduler} moves it without its disk as soon as another worker has room. */
+    /** Returns why the rescheduler moves it without its disk as soon as another worker has room. */
     private static Set<RecreationReason> reasonsToRecreate(
             WorkerInstanceSpec instance, String node, Resources resources) {
         Set<RecreationReason> reasons = EnumSet.noneOf(RecreationReason.class);
@@ -102,7 +102,7 @@ public final class InstanceDataLoss {
             reasons.add(RecreationReason.PREFERS_ANOTHER);
         }
         if (resources
-                .get(Type.NODE, node)
+                .get(CoreKinds.NODE, node)
                 .flatMap(Resource::status)
                 .map(NodeStatus::state)
                 .equals(Optional.of(NodeStatus.State.LOST))) {
@@ -116,6 +116,6 @@ public final class InstanceDataLoss {
     }
 
     private static Optional<NodeSpec.Availability> availability(Resources resources, String node) {
-        return resources.get(Type.NODE, node).map(found -> found.spec().availability());
+        return resources.get(CoreKinds.NODE, node).map(found -> found.spec().availability());
     }
 }

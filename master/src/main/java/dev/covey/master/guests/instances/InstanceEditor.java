@@ -1,28 +1,33 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.images.ImageChecks;
+import dev.covey.master.guests.networks.IpAddressAllocator;
 import dev.covey.master.guests.scheduler.InstanceShape;
+import dev.covey.master.guests.secrets.SealedEnvironment;
+import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.AccessRole;
-import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceOptions;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.MachineSettings;
 import dev.covey.model.NoStatus;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.guests.ContainerPrivileges;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.MachineSettings;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -80,7 +85,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
 
     /** Returns the best processor model that every worker with QEMU can run. */
     private static String commonCpuModel(Resources resources) {
-        int level = resources.list(Type.NODE).stream()
+        int level = resources.list(CoreKinds.NODE).stream()
                 .filter(node -> node.spec().serves(NodePurpose.INSTANCES))
                 .flatMap(node -> ObservedNode.of(resources.view(), node.id()).machines().stream())
                 .mapToInt(machines -> MachineSettings.PORTABLE_CPU_MODELS.indexOf(machines.cpuModel()))
@@ -93,7 +98,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
     WorkerInstanceSpec apply(WorkerInstanceSpec old, TransactionBuilder builder) {
         refuseForeignSettings(old.options().machine().isPresent());
         Optional<Resource<FlavorSpec, NoStatus>> flavor =
-                changes.flavor().map(name -> resources.find(Type.FLAVOR, name));
+                changes.flavor().map(name -> resources.find(GuestKinds.FLAVOR, name));
         FlavorSpec base = flavor.map(Resource::spec).orElseGet(() -> InstanceShape.size(resources, old));
         FlavorSpec size = new FlavorSpec(
                 changes.cpuMillis().orElse(base.cpuMillis()),
@@ -196,12 +201,13 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
     }
 
     private LaunchSettings setting(LaunchSettings old, TransactionBuilder builder) {
-        String network =
-                changes.backendNetwork().map(name -> idOf(Type.NETWORK, name)).orElse(old.network());
+        String network = changes.backendNetwork()
+                .map(name -> idOf(GuestKinds.NETWORK, name))
+                .orElse(old.network());
         String address = network.equals(old.network()) ? old.address() : "";
         if (address.isEmpty() && !network.isEmpty()) {
             address = IpAddressAllocator.of(resources, network).next(key.id());
-            builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE)); // nobody else gets the address
+            builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE)); // nobody else gets the address
         }
         changes.userData().ifPresent(InstanceAccessInput::userData);
         Optional<SealedSecret> userData = changes.userData().isEmpty()
@@ -216,7 +222,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 "",
                 network,
                 address,
-                changes.keypair().map(name -> idOf(Type.KEYPAIR, name)).orElse(old.keypair()),
+                changes.keypair().map(name -> idOf(GuestKinds.KEYPAIR, name)).orElse(old.keypair()),
                 userData,
                 privileges,
                 old.cpuReporting(),

@@ -2,6 +2,7 @@ package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.instances.ChangeInstance.UpdateInstanceRequest;
 import dev.covey.master.guests.instances.CreateInstance.CreateInstanceRequest;
+import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
@@ -11,12 +12,13 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.kinds.ResourceKind;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
-import dev.covey.model.Type;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.store.StoreView;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -28,20 +30,22 @@ public final class InstanceKind {
 
     /** Passes on what an instance or a template refers to. In a cloud, its fields hold the cloud's own names. */
     public static void references(BiConsumer<Kind, Function<InstanceSpec, String>> declare) {
-        declare.accept(Kind.CLOUD, each -> each.setting().cloud());
-        declare.accept(Kind.IMAGE, each -> each.runsInCloud() ? "" : each.image());
-        declare.accept(Kind.FLAVOR, each -> each.runsInCloud() ? "" : each.flavor());
+        declare.accept(ElasticKinds.CLOUD, each -> each.setting().cloud());
+        declare.accept(GuestKinds.IMAGE, each -> each.runsInCloud() ? "" : each.image());
+        declare.accept(GuestKinds.FLAVOR, each -> each.runsInCloud() ? "" : each.flavor());
         declare.accept(
-                Kind.KEYPAIR, each -> each.runsInCloud() ? "" : each.setting().keypair());
+                GuestKinds.KEYPAIR,
+                each -> each.runsInCloud() ? "" : each.setting().keypair());
         declare.accept(
-                Kind.NETWORK, each -> each.runsInCloud() ? "" : each.setting().network());
+                GuestKinds.NETWORK,
+                each -> each.runsInCloud() ? "" : each.setting().network());
     }
 
     /** Returns the declaration. */
     public static ResourceKind<InstanceSpec, InstanceStatus> declare(StoreSealer seals) {
-        var kind = ResourceKind.of(Type.INSTANCE, InstanceView.class).writtenBy(AccessLevel.OPERATOR);
+        var kind = ResourceKind.of(GuestKinds.INSTANCE, InstanceView.class).writtenBy(AccessLevel.OPERATOR);
         references(kind::refersTo);
-        kind.refersToAll(Kind.SECRET, (instance, _) -> SecretBindings.ids(instance.spec()));
+        kind.refersToAll(GuestKinds.SECRET, (instance, _) -> SecretBindings.ids(instance.spec()));
         return kind.write(
                         "create",
                         "Creates an instance.",

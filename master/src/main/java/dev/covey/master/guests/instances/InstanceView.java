@@ -4,13 +4,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,8 +62,8 @@ public record InstanceView(
     }
 
     private static String hostName(String id, ViewContext context) {
-        String worker = context.name(Type.NODE, id);
-        return worker.isEmpty() ? context.name(Type.CLOUD, id) : worker;
+        String worker = context.name(CoreKinds.NODE, id);
+        return worker.isEmpty() ? context.name(ElasticKinds.CLOUD, id) : worker;
     }
 
     /** The status, with the names of the workers or clouds that it refers to. */

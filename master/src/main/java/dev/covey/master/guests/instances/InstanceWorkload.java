@@ -3,10 +3,10 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.guests.placement.InstanceMigration;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
 
@@ -115,7 +115,7 @@ public enum InstanceWorkload implements WorkloadKind {
 
     /** Both ends of a migration count, because the source takes back what the target refuses. */
     private Stream<Resource<WorkerInstanceSpec, InstanceStatus>> on(Resources resources, String node) {
-        return resources.list(Type.WORKER_INSTANCE).stream()
+        return resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .filter(instance -> instance.status()
                                 .filter(status -> status.node().equals(node))
                                 .isPresent()

@@ -5,10 +5,10 @@ import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
-import dev.covey.model.KeypairSpec;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
-import dev.covey.model.Type;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.KeypairSpec;
 
 /** SSH keys for logging in to instances. */
 public final class KeypairKind {
@@ -17,7 +17,7 @@ public final class KeypairKind {
 
     /** Returns the declaration. */
     public static ResourceKind<KeypairSpec, NoStatus> declare() {
-        return ResourceKind.of(Type.KEYPAIR, KeypairView.class)
+        return ResourceKind.of(GuestKinds.KEYPAIR, KeypairView.class)
                 .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(KeypairSpec.class))
                 .delete("Deletes a keypair that no instance uses.")

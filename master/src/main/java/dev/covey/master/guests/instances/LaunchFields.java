@@ -1,11 +1,12 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.SecretBinding;
 import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.SecretBinding;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -40,11 +41,11 @@ public record LaunchFields(
         BiFunction<Type<?, ?>, String, String> name = (type, id) -> spec.runsInCloud() ? id : context.name(type, id);
         return new LaunchFields(
                 spec.image(),
-                name.apply(Type.IMAGE, spec.image()),
+                name.apply(GuestKinds.IMAGE, spec.image()),
                 spec.flavor(),
-                name.apply(Type.FLAVOR, spec.flavor()),
-                name.apply(Type.NETWORK, setting.network()),
-                name.apply(Type.KEYPAIR, setting.keypair()),
+                name.apply(GuestKinds.FLAVOR, spec.flavor()),
+                name.apply(GuestKinds.NETWORK, setting.network()),
+                name.apply(GuestKinds.KEYPAIR, setting.keypair()),
                 setting.userData().isPresent(),
                 setting.privileges().capabilities(),
                 setting.privileges().maxProcesses(),
@@ -55,7 +56,7 @@ public record LaunchFields(
                         .toList(),
                 setting.secrets().stream()
                         .collect(Collectors.toMap(
-                                SecretBinding::target, each -> context.name(Type.SECRET, each.secret()))),
+                                SecretBinding::target, each -> context.name(GuestKinds.SECRET, each.secret()))),
                 spec.onWorker().map(each -> each.placement().zone()).orElse(""));
     }
 }

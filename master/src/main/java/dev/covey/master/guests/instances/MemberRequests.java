@@ -3,14 +3,14 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.AccessRole;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.MemberRequest;
-import dev.covey.model.MemberRequest.MemberAction;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.MemberRequest;
+import dev.covey.model.guests.MemberRequest.MemberAction;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
@@ -18,20 +18,20 @@ import java.util.Optional;
  * Turns what a user does to a member of an elastic cluster into a {@link MemberRequest}. Only the cluster's controller
  * ends a member's process, and only after it has drained the member.
  */
-final class MemberRequests {
+public final class MemberRequests {
 
     private MemberRequests() {}
 
     /** Returns the elastic cluster that the instance is a member of, unless that is deleted. */
-    static Optional<ElasticSpec> cluster(Resources resources, InstanceSpec instance) {
+    public static Optional<ElasticSpec> cluster(Resources resources, InstanceSpec instance) {
         return instance.owner()
                 .filter(InstanceSpec.Owner::isMember)
-                .flatMap(owner -> resources.get(Type.CLUSTER, owner.cluster()))
-                .flatMap(cluster -> cluster.spec().elastic());
+                .flatMap(owner -> resources.get(CoreKinds.CLUSTER, owner.cluster()))
+                .flatMap(cluster -> ElasticSpec.of(cluster.spec()));
     }
 
     /** Returns whether load balancers on workers lead to the instance, which can take it out of service for a while. */
-    static boolean isBalanced(Resources resources, InstanceSpec instance) {
+    public static boolean isBalanced(Resources resources, InstanceSpec instance) {
         return cluster(resources, instance)
                 .filter(ElasticSpec::usesWorkerBalancers)
                 .isPresent();
@@ -43,14 +43,14 @@ final class MemberRequests {
     }
 
     /** Refuses to change or enter an instance that is a node, unless the actor has the role admin. */
-    static void requireAdminForNode(Resources resources, InstanceSpec instance, CommandActor actor) {
+    public static void requireAdminForNode(Resources resources, InstanceSpec instance, CommandActor actor) {
         if (isNode(resources, instance)) {
             actor.require(AccessRole.ADMIN);
         }
     }
 
     /** Refuses to stop or restart a release command, which would run it twice. */
-    static void requireNoRelease(Resource<InstanceSpec, InstanceStatus> instance) {
+    public static void requireNoRelease(Resource<InstanceSpec, InstanceStatus> instance) {
         if (instance.spec().owner().filter(InstanceSpec.Owner::isRelease).isPresent()) {
             throw CommandPreconditions.conflict(
                     "owned",
@@ -60,7 +60,7 @@ final class MemberRequests {
     }
 
     /** Returns the member with a request for this action; a repeated request changes nothing. */
-    static InstanceSpec requesting(InstanceSpec member, MemberAction action, CommandContext context) {
+    public static InstanceSpec requesting(InstanceSpec member, MemberAction action, CommandContext context) {
         return isPending(member, action)
                 ? member
                 : member.withRequest(Optional.of(new MemberRequest(action, context.now())));
@@ -85,7 +85,7 @@ final class MemberRequests {
     }
 
     /** Refuses a member that is being deleted or has no worker. */
-    static void requireInService(Resource<InstanceSpec, InstanceStatus> member) {
+    public static void requireInService(Resource<InstanceSpec, InstanceStatus> member) {
         if (isPending(member.spec(), MemberAction.DELETE)) {
             throw CommandPreconditions.conflict(
                     "deleting", "Instance '%s' is draining, and is deleted afterwards.".formatted(member.name()));

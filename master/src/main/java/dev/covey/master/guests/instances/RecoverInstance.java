@@ -1,17 +1,19 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.guests.instances.status.OwnDiskSearch;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -33,7 +35,7 @@ public record RecoverInstance(String instance, RecoverInstanceRequest request) i
 
     @Override
     public Kind kind() {
-        return Kind.INSTANCE;
+        return GuestKinds.INSTANCE;
     }
 
     @Override
@@ -44,14 +46,14 @@ public record RecoverInstance(String instance, RecoverInstanceRequest request) i
     @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
-        Resource<WorkerInstanceSpec, InstanceStatus> found = resources.find(Type.WORKER_INSTANCE, instance);
+        Resource<WorkerInstanceSpec, InstanceStatus> found = resources.find(GuestKinds.WORKER_INSTANCE, instance);
         if (!OwnDiskSearch.isInDoubt(resources, found)) {
             throw CommandPreconditions.conflict(
                     "not_in_doubt",
                     "Instance '%s' does not wait for its own disk. See its state with 'covey instance show'."
                             .formatted(found.name()));
         }
-        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, request.from());
+        Resource<NodeSpec, NodeStatus> node = resources.find(CoreKinds.NODE, request.from());
         InstanceStatus status = found.status().orElseThrow();
         if (!node.id().equals(status.node()) && !new OwnDiskSearch(resources).isOn(found.id(), node.id())) {
             throw CommandPreconditions.conflict(

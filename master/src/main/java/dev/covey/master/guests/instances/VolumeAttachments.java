@@ -3,11 +3,12 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public final class VolumeAttachments {
 
     /** A worker's own locks do not keep another worker from a shared volume that it rolls back. */
     private static boolean isInOperation(Resources resources, PlacedVolume volume) {
-        return resources.list(Type.OPERATION).stream()
+        return resources.list(CoreKinds.OPERATION).stream()
                 .filter(operation -> operation.spec().parameters().containsValue(volume.id()))
                 .anyMatch(operation -> operation
                         .status()
@@ -83,7 +84,7 @@ public final class VolumeAttachments {
 
     /** Refuses a volume that an instance uses. */
     public static void requireDetached(Resources resources, PlacedVolume volume) {
-        resources.get(Type.INSTANCE, volume.spec().instance()).ifPresent(user -> {
+        resources.get(GuestKinds.INSTANCE, volume.spec().instance()).ifPresent(user -> {
             throw CommandPreconditions.conflict(
                     "in_use",
                     "Volume '%s' is attached to instance '%s'. Detach it first.".formatted(volume.name(), user.name()));

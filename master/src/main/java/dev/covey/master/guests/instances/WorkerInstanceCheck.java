@@ -1,9 +1,9 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
 
 /** Checks that an instance runs on a worker, for actions that need an agent. */
 public final class WorkerInstanceCheck {

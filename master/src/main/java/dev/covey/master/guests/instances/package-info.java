@@ -1,4 +1,4 @@
-/** Instances, images, flavors, keypairs and networks: their API, commands and controllers. */
+/** The API and the commands for instances, flavors and keypairs, and the assignments that workers get for instances. */
 @NullMarked
 package dev.covey.master.guests.instances;
 

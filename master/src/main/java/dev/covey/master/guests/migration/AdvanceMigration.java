@@ -5,11 +5,11 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
@@ -29,7 +29,7 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
 
     @Override
     public Kind kind() {
-        return Kind.INSTANCE;
+        return GuestKinds.INSTANCE;
     }
 
     @Override
@@ -52,7 +52,7 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
     @Override
     public CommandPlan plan(CommandContext context) {
         StoreView view = context.resources().view();
-        var found = context.resources().require(Type.WORKER_INSTANCE, instance);
+        var found = context.resources().require(GuestKinds.WORKER_INSTANCE, instance);
         TransactionBuilder builder = context.newTransaction();
         Optional<InstanceMigration> copying = InstanceMigration.of(view, instance)
                 .filter(migration -> migration.operation().equals(operation)

@@ -2,13 +2,13 @@ package dev.covey.master.guests.migration;
 
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.operations.DueOperation;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -38,24 +38,24 @@ public final class DrainMigrationController implements Controller {
     @Override
     public Set<String> inputs() {
         return Set.of(
-                Key.specPrefix(Kind.NODE),
-                Key.statusPrefix(Kind.NODE),
+                Key.specPrefix(CoreKinds.NODE),
+                Key.statusPrefix(CoreKinds.NODE),
                 InstanceMigration.PREFIX,
-                Key.statusPrefix(Kind.OPERATION));
+                Key.statusPrefix(CoreKinds.OPERATION));
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.creation(Kind.OPERATION));
+        return Set.of(ControllerOutput.creation(CoreKinds.OPERATION));
     }
 
     /** Returns the workers that are being emptied, and those with a singleton that prefers another one. */
     @Override
     public Collection<String> keys(Resources resources) {
-        Stream<String> emptied = resources.list(Type.NODE).stream()
+        Stream<String> emptied = resources.list(CoreKinds.NODE).stream()
                 .filter(node -> PlannedMoves.isDrained(node) || new PlannedMoves(resources, node).isEvacuating())
                 .map(Resource::id);
-        Stream<String> secondChoice = resources.list(Type.WORKER_INSTANCE).stream()
+        Stream<String> secondChoice = resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .filter(instance -> instance.spec().kind() == InstanceClass.SINGLETON)
                 .flatMap(instance -> instance.status().stream()
                         .map(InstanceStatus::node)
@@ -74,7 +74,7 @@ public final class DrainMigrationController implements Controller {
             return ReconcilePlan.NOTHING;
         }
         return resources
-                .get(Type.NODE, key)
+                .get(CoreKinds.NODE, key)
                 .map(node -> plan(new PlannedMoves(resources, node), context))
                 .orElse(ReconcilePlan.NOTHING);
     }

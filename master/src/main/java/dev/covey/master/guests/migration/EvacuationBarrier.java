@@ -4,10 +4,12 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
-import dev.covey.model.BalancerDrain;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.BalancerDrain;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
@@ -41,7 +43,7 @@ public record EvacuationBarrier(DispatchContext context) implements DispatchFeat
         Instant now = context.dependencies().time().now();
         return Stream.concat(
                         moves.leaving().stream().filter(instance -> !moves.hasFailedRecently(instance, now)),
-                        resources.list(Type.WORKER_INSTANCE).stream()
+                        resources.list(GuestKinds.WORKER_INSTANCE).stream()
                                 .filter(instance -> InstanceMigration.active(resources.view(), instance.id())
                                         .filter(migration -> migration.phase() != InstanceMigration.Phase.COPYING)
                                         .filter(migration -> List.of(migration.source(), migration.target())
@@ -56,15 +58,15 @@ public record EvacuationBarrier(DispatchContext context) implements DispatchFeat
         Resources resources = moves.resources();
         String node = moves.node().id();
         Instant deadline = moves.node().status().orElseThrow().since().plus(REPLACEMENT_TIMEOUT);
-        boolean serves = resources.list(Type.WORKER_INSTANCE).stream()
+        boolean serves = resources.list(GuestKinds.WORKER_INSTANCE).stream()
                         .filter(instance -> instance.spec().kind() == InstanceClass.REPLICA
                                 && instance.spec().running())
                         .flatMap(instance -> instance.status().stream())
                         .anyMatch(status -> status.node().equals(node))
-                || resources.list(Type.LOAD_BALANCER).stream()
+                || resources.list(ElasticKinds.LOAD_BALANCER).stream()
                         .anyMatch(balancer -> balancer.spec().node().equals(node)
                                 && !balancer.spec().isIn(BalancerDrain.Phase.STOPPED));
-        boolean replaceable = resources.list(Type.NODE).stream()
+        boolean replaceable = resources.list(CoreKinds.NODE).stream()
                 .anyMatch(other -> other.spec().worker()
                         && !PlannedMoves.isDrained(other)
                         && other.status().filter(NodeStatus::takesTraffic).isPresent());

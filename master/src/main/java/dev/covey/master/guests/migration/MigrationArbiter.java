@@ -1,15 +1,15 @@
 package dev.covey.master.guests.migration;
 
-import dev.covey.master.guests.instances.MigrationPolicy;
-import dev.covey.master.guests.instances.ObservedInstance;
+import dev.covey.master.guests.instances.status.MigrationPolicy;
+import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.InstanceMigration;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.PlannedAbsence;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.PlannedAbsence;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
 import java.util.Map;
@@ -70,8 +70,10 @@ public final class MigrationArbiter implements MigrationPolicy {
                     migration.in(InstanceMigration.Phase.ABORTED, now, "One of its workers is shutting down."),
                     Map.of());
         }
-        String name =
-                resources.get(Type.NODE, migration.target()).map(Resource::name).orElse("");
+        String name = resources
+                .get(CoreKinds.NODE, migration.target())
+                .map(Resource::name)
+                .orElse("");
         return new Decision(
                 status.state().isWithdrawn() ? status : status.because("Migrating to '%s'.".formatted(name)),
                 migration,
@@ -87,7 +89,7 @@ public final class MigrationArbiter implements MigrationPolicy {
 
     private static boolean isShuttingDown(Resources resources, String node) {
         return resources
-                .get(Type.NODE, node)
+                .get(CoreKinds.NODE, node)
                 .flatMap(Resource::status)
                 .flatMap(NodeStatus::absence)
                 .equals(Optional.of(PlannedAbsence.SHUTDOWN));
@@ -95,7 +97,7 @@ public final class MigrationArbiter implements MigrationPolicy {
 
     private static boolean hasEnded(Resources resources, String operation) {
         return resources
-                .get(Type.OPERATION, operation)
+                .get(CoreKinds.OPERATION, operation)
                 .map(found ->
                         found.status().filter(status -> status.state().ended()).isPresent())
                 .orElse(true);

@@ -8,16 +8,15 @@ import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.guests.volumes.VolumeChecks;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashSet;
 import java.util.Optional;
@@ -44,7 +43,7 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
                                 "", placement.zone(), placement.apart(), placement.together(), ""));
         ResourceRequirements need = workers.needToMigrate(spec);
         if (requested.isEmpty()) {
-            Set<String> unfit = resources.view().ids(Kind.NODE).stream()
+            Set<String> unfit = resources.view().ids(CoreKinds.NODE).stream()
                     .filter(node ->
                             node.equals(source) || incompatibility(source, node).isPresent())
                     .collect(Collectors.toSet());
@@ -58,7 +57,7 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
                     .map(CandidateNode::id)
                     .orElseThrow(() -> refusal("no other worker can take it. Name one to see why"));
         }
-        Resource<NodeSpec, NodeStatus> target = resources.find(Type.NODE, requested);
+        Resource<NodeSpec, NodeStatus> target = resources.find(CoreKinds.NODE, requested);
         if (target.id().equals(source)) {
             throw refusal("it is on '%s' already".formatted(target.name()));
         }

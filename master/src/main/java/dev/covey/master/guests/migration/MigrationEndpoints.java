@@ -15,7 +15,8 @@ import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -60,7 +61,7 @@ public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
 
         @Override
         public Kind kind() {
-            return Kind.OPERATION;
+            return CoreKinds.OPERATION;
         }
 
         @Override
@@ -71,8 +72,8 @@ public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
         @Override
         public CommandPlan plan(CommandContext context) {
             Resources resources = context.resources();
-            WorkerInstanceCheck.expect(resources.find(Type.INSTANCE, instance));
-            var found = resources.find(Type.WORKER_INSTANCE, instance);
+            WorkerInstanceCheck.expect(resources.find(GuestKinds.INSTANCE, instance));
+            var found = resources.find(GuestKinds.WORKER_INSTANCE, instance);
             request.maxBytesPerSecond()
                     .ifPresent(rate -> FieldChecks.range("maxBytesPerSecond", rate, MIN_BYTES_PER_SECOND, 1L << 40));
             InstanceMigration.requireNone(resources, found, context.newTransaction());

@@ -1,16 +1,17 @@
 package dev.covey.master.guests.migration;
 
-import dev.covey.master.guests.instances.JobRequest;
-import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.InstanceStatus;
+import dev.covey.master.platform.requests.JobRequest;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.MigrationProgress;
@@ -81,7 +82,7 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
             throw e;
         }
         boolean running = context.resources()
-                .require(Type.INSTANCE, asked(context).instance())
+                .require(GuestKinds.INSTANCE, asked(context).instance())
                 .spec()
                 .running();
         String result = awaitEnd(context);
@@ -158,8 +159,8 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
         while (true) {
             InstanceMigration migration =
                     own(context).orElseThrow(() -> failed("The instance was deleted or migrated again."));
-            var instance =
-                    context.resources().require(Type.INSTANCE, asked(context).instance());
+            var instance = context.resources()
+                    .require(GuestKinds.INSTANCE, asked(context).instance());
             if (!migration.isActive() && migration.phase() != InstanceMigration.Phase.SUCCEEDED) {
                 throw failed("The migration was aborted. " + migration.why());
             }
@@ -168,7 +169,7 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
                         .formatted(
                                 instance.name(),
                                 context.resources()
-                                        .get(Type.NODE, migration.target())
+                                        .get(CoreKinds.NODE, migration.target())
                                         .map(Resource::name)
                                         .orElse(""));
             }

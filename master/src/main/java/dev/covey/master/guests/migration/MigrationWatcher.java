@@ -4,7 +4,7 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public record MigrationWatcher(DispatchContext context) implements DispatchFeatu
     public void changed(Resources resources, List<String> rows) {
         rows.stream()
                 .filter(row -> row.startsWith(InstanceMigration.PREFIX))
-                .map(row -> new Key(Kind.INSTANCE, row.substring(InstanceMigration.PREFIX.length())))
+                .map(row -> new Key(GuestKinds.INSTANCE, row.substring(InstanceMigration.PREFIX.length())))
                 .distinct()
                 .sorted()
                 .forEach(instance -> context.assignments().reload(resources, instance));

@@ -3,18 +3,19 @@ package dev.covey.master.guests.migration;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.operations.OperationParameters;
-import dev.covey.model.FailoverSettings;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.PlannedAbsence;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.FailoverSettings;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.PlannedAbsence;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,7 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
 
     /** Returns the instances on the worker that should leave it. A pinned instance never does. */
     List<Resource<WorkerInstanceSpec, InstanceStatus>> leaving() {
-        return resources.list(Type.WORKER_INSTANCE).stream()
+        return resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .filter(instance -> instance.status()
                         .filter(status -> status.node().equals(node.id()))
                         .isPresent())
@@ -132,7 +133,7 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
     }
 
     private Stream<Resource<OperationSpec, OperationStatus>> operations(Resource<?, ?> instance) {
-        return resources.list(Type.OPERATION).stream()
+        return resources.list(CoreKinds.OPERATION).stream()
                 .filter(operation -> operation.spec().type().equals(MigrationJob.TYPE))
                 .filter(operation -> instance.id().equals(parameters(operation).instance()));
     }

@@ -1,10 +1,10 @@
 package dev.covey.master.guests.placement;
 
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceStatus;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -82,7 +82,7 @@ public record InstanceMigration(
                                 .isEmpty())
                 .ifPresent(migration -> {
                     String operation = resources
-                            .get(Type.OPERATION, migration.operation)
+                            .get(CoreKinds.OPERATION, migration.operation)
                             .map(Resource::name)
                             .orElse(migration.operation);
                     throw CommandPreconditions.conflict(

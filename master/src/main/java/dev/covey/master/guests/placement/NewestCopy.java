@@ -2,13 +2,14 @@ package dev.covey.master.guests.placement;
 
 import dev.covey.master.guests.placement.ObservedCopies.CopyRole;
 import dev.covey.master.guests.placement.ObservedCopies.ObservedCopy;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -134,7 +135,7 @@ public final class NewestCopy {
                                 || reports.get(node).stream()
                                         .anyMatch(copy -> copy.role() == CopyRole.REPLICA
                                                 && copy.moves() <= newest.get().moves()));
-        Stream<String> others = resources.list(Type.NODE).stream()
+        Stream<String> others = resources.list(CoreKinds.NODE).stream()
                 .filter(node -> !contained && node.spec().serves(NodePurpose.INSTANCES))
                 .map(Resource::id);
         return Stream.concat(successors.stream(), others);
@@ -143,7 +144,7 @@ public final class NewestCopy {
     /** Returns whether a worker is lost or removed, so that it cannot report which data it has. */
     public static boolean isGone(Resources resources, String node) {
         return resources
-                .get(Type.NODE, node)
+                .get(CoreKinds.NODE, node)
                 .flatMap(Resource::status)
                 .filter(NodeStatus::hasCurrentReports)
                 .isEmpty();
@@ -186,7 +187,7 @@ public final class NewestCopy {
     }
 
     private boolean belongsToAnotherVolume(VolumeSpec.Origin copy) {
-        return resources.list(Type.VOLUME).stream()
+        return resources.list(GuestKinds.VOLUME).stream()
                 .filter(other -> !other.id().equals(volume.id()))
                 .map(other -> PlacedVolume.of(resources, other).location())
                 .anyMatch(location ->
@@ -243,6 +244,6 @@ public final class NewestCopy {
     }
 
     private String name(String node) {
-        return resources.get(Type.NODE, node).map(Resource::name).orElse(node);
+        return resources.get(CoreKinds.NODE, node).map(Resource::name).orElse(node);
     }
 }

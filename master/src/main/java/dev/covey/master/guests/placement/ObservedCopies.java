@@ -1,5 +1,6 @@
 package dev.covey.master.guests.placement;
 
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;

@@ -1,12 +1,12 @@
 package dev.covey.master.guests.placement;
 
-import dev.covey.model.PoolSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
@@ -28,7 +28,7 @@ public record PlacedVolume(
                 volume,
                 volume.spec().pool().isEmpty()
                         ? Optional.empty()
-                        : resources.get(Type.POOL, volume.spec().pool()).map(Resource::spec),
+                        : resources.get(GuestKinds.POOL, volume.spec().pool()).map(Resource::spec),
                 volume.status()
                         .map(VolumeStatus::location)
                         .orElse(new VolumeStatus.Location(
@@ -44,13 +44,13 @@ public record PlacedVolume(
 
     /** Finds a volume by id or name, or throws a not-found problem. */
     public static PlacedVolume find(Resources resources, String volume) {
-        return of(resources, resources.find(Type.VOLUME, volume));
+        return of(resources, resources.find(GuestKinds.VOLUME, volume));
     }
 
     /** Returns the volumes that are attached to an instance, in the order of attachment. */
     public static List<PlacedVolume> attachedTo(Resources resources, WorkerInstanceSpec instance) {
         return instance.options().volumes().stream()
-                .flatMap(mount -> resources.get(Type.VOLUME, mount.volume()).stream())
+                .flatMap(mount -> resources.get(GuestKinds.VOLUME, mount.volume()).stream())
                 .map(volume -> of(resources, volume))
                 .toList();
     }
@@ -103,7 +103,7 @@ public record PlacedVolume(
         }
         Duration limit = spec().replication().orElseThrow().maxLoss();
         String instance = resources
-                .get(Type.INSTANCE, spec().instance())
+                .get(GuestKinds.INSTANCE, spec().instance())
                 .map(Resource::name)
                 .orElse("");
         return loss.filter(span -> span.compareTo(limit) > 0)

@@ -1,14 +1,14 @@
 package dev.covey.master.guests.placement;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
@@ -51,7 +51,7 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boo
 
     private static boolean isReady(Resources resources, String node) {
         return resources
-                .get(Type.NODE, node)
+                .get(CoreKinds.NODE, node)
                 .flatMap(Resource::status)
                 .filter(status -> status.state() == NodeStatus.State.READY)
                 .isPresent();
@@ -125,7 +125,7 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boo
     }
 
     private Optional<String> problemOf(String id) {
-        Optional<Resource<NodeSpec, NodeStatus>> node = resources.get(Type.NODE, id);
+        Optional<Resource<NodeSpec, NodeStatus>> node = resources.get(CoreKinds.NODE, id);
         if (node.isEmpty()) {
             return Optional.of("was removed");
         }
@@ -139,7 +139,7 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boo
     }
 
     private Optional<Resource<NodeSpec, NodeStatus>> worker() {
-        return volume.replicaNode().flatMap(id -> resources.get(Type.NODE, id));
+        return volume.replicaNode().flatMap(id -> resources.get(CoreKinds.NODE, id));
     }
 
     private boolean isComplete() {

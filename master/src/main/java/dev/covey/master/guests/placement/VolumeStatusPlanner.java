@@ -1,17 +1,18 @@
 package dev.covey.master.guests.placement;
 
 import dev.covey.model.DisplayNames;
-import dev.covey.model.EventSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -121,7 +122,7 @@ public final class VolumeStatusPlanner {
                     .formatted(
                             volume.name(),
                             resources
-                                    .get(Type.NODE, next.node())
+                                    .get(CoreKinds.NODE, next.node())
                                     .map(Resource::name)
                                     .orElse(""),
                             kept.isEmpty()
@@ -133,7 +134,7 @@ public final class VolumeStatusPlanner {
 
     /** Plans the volumes that follow no instance, while there is room in the transaction. */
     public void planOthers(BooleanSupplier hasRoom) {
-        for (Resource<VolumeSpec, VolumeStatus> resource : resources.list(Type.VOLUME)) {
+        for (Resource<VolumeSpec, VolumeStatus> resource : resources.list(GuestKinds.VOLUME)) {
             if (!planned.contains(resource.id()) && hasRoom.getAsBoolean()) {
                 PlacedVolume volume = PlacedVolume.of(resources, resource);
                 if (volume.spec().deleting() && isErased(volume)) {
@@ -146,7 +147,7 @@ public final class VolumeStatusPlanner {
             }
         }
         resources.view().list(VolumeDecision.PREFIX).stream()
-                .filter(row -> resources.get(Type.VOLUME, row.id()).isEmpty())
+                .filter(row -> resources.get(GuestKinds.VOLUME, row.id()).isEmpty())
                 .limit(1)
                 .forEach(row -> builder.delete(row.key()));
     }
@@ -176,7 +177,7 @@ public final class VolumeStatusPlanner {
         return !volume.filling().isEmpty()
                 && !volume.deleting()
                 && resources
-                        .get(Type.OPERATION, volume.filling())
+                        .get(CoreKinds.OPERATION, volume.filling())
                         .map(operation -> operation
                                 .status()
                                 .filter(status -> status.state().ended())
@@ -185,7 +186,7 @@ public final class VolumeStatusPlanner {
     }
 
     private boolean isErased(PlacedVolume volume) {
-        return resources.get(Type.NODE, volume.location().node()).isEmpty()
+        return resources.get(CoreKinds.NODE, volume.location().node()).isEmpty()
                 || report(volume)
                         .filter(report -> report.state() == ReportedState.DELETED)
                         .isPresent();
@@ -310,12 +311,12 @@ public final class VolumeStatusPlanner {
         if (!volume.spec().instance().isEmpty()) {
             return volume.location().released()
                     && resources
-                            .get(Type.INSTANCE, volume.spec().instance())
+                            .get(GuestKinds.INSTANCE, volume.spec().instance())
                             .flatMap(Resource::status)
                             .filter(status -> !status.node().isEmpty())
                             .isEmpty();
         }
-        return resources.get(Type.NODE, volume.location().node()).isEmpty()
+        return resources.get(CoreKinds.NODE, volume.location().node()).isEmpty()
                 || report(volume)
                         .filter(each -> each.state() == ReportedState.ACTIVE
                                 && !each.open()
@@ -343,7 +344,7 @@ public final class VolumeStatusPlanner {
             return VolumeStatus.State.PENDING;
         }
         if (resources
-                .get(Type.NODE, node)
+                .get(CoreKinds.NODE, node)
                 .flatMap(Resource::status)
                 .filter(NodeStatus::hasCurrentReports)
                 .isEmpty()) {
@@ -375,7 +376,7 @@ public final class VolumeStatusPlanner {
     /** An instance needs all its volumes on one worker. */
     private boolean blocksFailover(PlacedVolume volume) {
         return !volume.isShared()
-                && resources.get(Type.WORKER_INSTANCE, volume.spec().instance()).stream()
+                && resources.get(GuestKinds.WORKER_INSTANCE, volume.spec().instance()).stream()
                         .filter(instance -> instance.spec().kind() == InstanceClass.SINGLETON)
                         .flatMap(instance -> PlacedVolume.attachedTo(resources, instance.spec()).stream())
                         .filter(other -> !other.id().equals(volume.id()))

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.scheduler;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.model.MachineSettings;
+import dev.covey.model.guests.MachineSettings;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

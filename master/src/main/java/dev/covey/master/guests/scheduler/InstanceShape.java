@@ -1,8 +1,8 @@
 package dev.covey.master.guests.scheduler;
 
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 
 /** Resolves the size and the type of an instance from its flavor, its image and its options. */
@@ -14,15 +14,15 @@ public final class InstanceShape {
     public static FlavorSpec size(Resources resources, WorkerInstanceSpec instance) {
         return instance.options()
                 .size()
-                .orElseGet(
-                        () -> resources.require(Type.FLAVOR, instance.flavor()).spec());
+                .orElseGet(() ->
+                        resources.require(GuestKinds.FLAVOR, instance.flavor()).spec());
     }
 
     /** Returns whether it is a virtual machine. Members of elastic clusters are by their image. */
     public static boolean isMachine(Resources resources, WorkerInstanceSpec instance) {
         return instance.options().machine().isPresent()
                 || resources
-                        .get(Type.IMAGE, instance.image())
+                        .get(GuestKinds.IMAGE, instance.image())
                         .filter(image -> image.spec().layout().isMachine())
                         .isPresent();
     }

@@ -1,10 +1,10 @@
 package dev.covey.master.guests.scheduler;
 
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.PublishedPort;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import java.util.Set;
 import java.util.stream.Collectors;
 

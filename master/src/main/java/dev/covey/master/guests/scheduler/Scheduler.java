@@ -1,6 +1,6 @@
 package dev.covey.master.guests.scheduler;
 
-import dev.covey.model.MachineSettings;
+import dev.covey.model.guests.MachineSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.covey.master.guests.scheduler;
 
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,8 @@ public final class SpreadCounts {
     }
 
     private String readZone(String worker) {
-        String zone = resources.get(Type.NODE, worker).map(n -> n.spec().zone()).orElse("");
+        String zone =
+                resources.get(CoreKinds.NODE, worker).map(n -> n.spec().zone()).orElse("");
         return zone.isEmpty() ? "worker/" + worker : "zone/" + zone;
     }
 }

@@ -1,11 +1,12 @@
 package dev.covey.master.guests.scheduler;
 
 import dev.covey.master.guests.groups.ElasticState;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
 import java.util.List;
@@ -76,15 +77,15 @@ public final class SpreadPlacer {
     private Group read(String cluster) {
         ElasticState state = ElasticState.of(resources.view(), cluster).orElseGet(() -> ElasticState.first(0));
         Optional<ElasticSpec> rolling = resources
-                .get(Type.CLUSTER, cluster)
-                .flatMap(c -> c.spec().elastic())
+                .get(CoreKinds.CLUSTER, cluster)
+                .flatMap(c -> ElasticSpec.of(c.spec()))
                 .filter(spec -> spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING)
                 .filter(spec -> spec.rollout().canary() == 0);
         Group group = new Group(
                 new SpreadCounts(resources, List.of()),
                 new SpreadCounts(resources, List.of()),
                 state.spread().avoided().keySet());
-        for (Resource<InstanceSpec, InstanceStatus> instance : resources.list(Type.INSTANCE)) {
+        for (Resource<InstanceSpec, InstanceStatus> instance : resources.list(GuestKinds.INSTANCE)) {
             String worker = instance.status().map(InstanceStatus::node).orElse("");
             if (cluster(instance.spec()).equals(Optional.of(cluster))
                     && workers.isOpen(worker)

@@ -4,8 +4,8 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
 
@@ -41,7 +41,7 @@ public final class VolumeRoom {
                             .formatted(
                                     bytes >> 20,
                                     resources
-                                            .get(Type.NODE, node)
+                                            .get(CoreKinds.NODE, node)
                                             .map(Resource::name)
                                             .orElse(node),
                                     free >> 20));

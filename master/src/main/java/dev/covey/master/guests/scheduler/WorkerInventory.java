@@ -4,17 +4,18 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.claims.ClaimRegistry;
-import dev.covey.model.Claim;
-import dev.covey.model.ClaimUse;
-import dev.covey.model.ClaimedItem;
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.claims.Claim;
+import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.claims.ClaimedItem;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class WorkerInventory {
     private WorkerInventory(Resources resources, Predicate<String> silent, String ignored) {
         this.resources = resources;
         this.silent = silent;
-        for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
+        for (Resource<NodeSpec, NodeStatus> node : resources.list(CoreKinds.NODE)) {
             if (node.spec().worker()) {
                 hosts.put(node.id(), host(node));
             }
@@ -60,10 +61,10 @@ public final class WorkerInventory {
                 .all()
                 .filter(claim -> !claim.use().isInstance())
                 .forEach(this::occupy);
-        resources.list(Type.WORKER_INSTANCE).stream()
+        resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .filter(instance -> !instance.id().equals(ignored))
                 .forEach(this::take);
-        resources.list(Type.VOLUME).forEach(volume -> take(PlacedVolume.of(resources, volume)));
+        resources.list(GuestKinds.VOLUME).forEach(volume -> take(PlacedVolume.of(resources, volume)));
     }
 
     /** Returns a scheduler that starts from the current allocations. */

@@ -18,9 +18,9 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.SecretSpec;
-import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.SecretSpec;
 import dev.covey.pki.RandomText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -88,7 +88,7 @@ public final class SecretKind {
                 "is rotated",
                 "",
                 true);
-        return ResourceKind.of(Type.SECRET, SecretView.class)
+        return ResourceKind.of(GuestKinds.SECRET, SecretView.class)
                 .writtenBy(AccessLevel.OPERATOR)
                 .write(
                         "create",
@@ -114,7 +114,7 @@ public final class SecretKind {
 
         @Override
         public Kind kind() {
-            return Kind.SECRET;
+            return GuestKinds.SECRET;
         }
 
         @Override
@@ -131,7 +131,7 @@ public final class SecretKind {
                     generate ? "cannot be given for a generated secret." : "is required unless it is generated.");
             String value = request.value().map(SecretKind::checked).orElseGet(() -> generated(context));
             ResourceMeta meta = new LabelPatch(request.labels()).of(context.newMeta(request.name()));
-            Key key = new Key(Kind.SECRET, meta.id());
+            Key key = new Key(GuestKinds.SECRET, meta.id());
             var spec = new SecretSpec(
                     seals.seal(key.specRow(), value),
                     1,

@@ -1,16 +1,16 @@
 package dev.covey.master.guests.secrets;
 
-import dev.covey.master.elastic.ChangeElasticCluster;
-import dev.covey.master.elastic.ElasticSecrets;
-import dev.covey.master.guests.instances.SecretBindings;
+import dev.covey.master.elastic.clusters.ChangeElasticCluster;
+import dev.covey.master.elastic.settings.ElasticSecrets;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -34,17 +34,17 @@ final class SecretRotation {
         pending.add(List.of(), builder.changes());
         Resources after = change.resources().at(pending);
         // A user that is added meanwhile would keep the old value.
-        builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE)).expectUnchanged(Key.specPrefix(Kind.CLUSTER));
-        for (var instance : change.resources().list(Type.INSTANCE)) {
+        builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE)).expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER));
+        for (var instance : change.resources().list(GuestKinds.INSTANCE)) {
             if (instance.spec().owner().isEmpty()
                     && SecretBindings.ids(instance.spec()).contains(secret)) {
                 InstanceMigration.requireNone(change.resources(), instance, builder);
                 builder.update(instance, SecretBindings.current(after, instance.spec()));
             }
         }
-        for (var cluster : change.resources().list(Type.CLUSTER)) {
+        for (var cluster : change.resources().list(CoreKinds.CLUSTER)) {
             Map<String, Optional<String>> targets = new HashMap<>();
-            cluster.spec().elastic().stream()
+            ElasticSpec.of(cluster.spec()).stream()
                     .flatMap(elastic -> elastic.member().setting().secrets().stream())
                     .filter(binding -> binding.secret().equals(secret))
                     .forEach(binding -> targets.put(binding.target(), Optional.of(secret)));

@@ -1,15 +1,15 @@
 package dev.covey.master.guests.secrets;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.platform.api.KindLookup;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.SecretSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.SecretSpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,12 +48,12 @@ public record SecretView(
         BiConsumer<Key, InstanceSpec> add = (user, instance) -> instance.setting().secrets().stream()
                 .filter(binding -> binding.secret().equals(resource.id()))
                 .forEach(binding -> users.merge(user, binding.version() == spec.version(), Boolean::logicalAnd));
-        for (var instance : context.resources().list(Type.INSTANCE)) {
-            var cluster = instance.spec().owner().map(owner -> new Key(Kind.CLUSTER, owner.cluster()));
+        for (var instance : context.resources().list(GuestKinds.INSTANCE)) {
+            var cluster = instance.spec().owner().map(owner -> new Key(CoreKinds.CLUSTER, owner.cluster()));
             add.accept(cluster.orElse(instance.key()), instance.spec());
         }
-        for (var cluster : context.resources().list(Type.CLUSTER)) {
-            cluster.spec().elastic().ifPresent(elastic -> add.accept(cluster.key(), elastic.member()));
+        for (var cluster : context.resources().list(CoreKinds.CLUSTER)) {
+            ElasticSpec.of(cluster.spec()).ifPresent(elastic -> add.accept(cluster.key(), elastic.member()));
         }
         List<SecretUser> usedBy = users.entrySet().stream()
                 .map(each -> user(each.getKey(), each.getValue(), context))
@@ -66,6 +66,6 @@ public record SecretView(
 
     private static SecretUser user(Key key, boolean current, ViewContext context) {
         return new SecretUser(
-                key.kind().word(), key.id(), context.name(KindLookup.type(key.kind()), key.id()), current);
+                key.kind().word(), key.id(), context.name(key.kind().type(), key.id()), current);
     }
 }

@@ -1,6 +1,5 @@
 /**
- * Secrets as resources: creating them, and passing a new value on to the instances and elastic clusters that use them.
- * {@code instances} binds secrets to containers and sends the values to workers; {@code elastic} rolls them out.
+ * Secrets as resources: creating them, binding them to instances, and giving a new value to everything that uses one.
  */
 @NullMarked
 package dev.covey.master.guests.secrets;

@@ -8,10 +8,11 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.AccessRole;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
@@ -34,7 +35,7 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
 
     @Override
     public Kind kind() {
-        return Kind.VOLUME;
+        return GuestKinds.VOLUME;
     }
 
     @Override
@@ -46,7 +47,7 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
         PlacedVolume found = PlacedVolume.find(resources, volume);
-        var instance = resources.find(Type.WORKER_INSTANCE, request.instance());
+        var instance = resources.find(GuestKinds.WORKER_INSTANCE, request.instance());
         // A member of an elastic cluster may be a node, whose programs a volume could replace.
         instance.spec().owner().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
         instance.status()
@@ -80,7 +81,7 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
     private static void requireUsable(Resources resources, PlacedVolume volume, String node) {
         if (!volume.isUsableOn(node)) {
             String where = resources
-                    .get(Type.NODE, volume.location().node())
+                    .get(CoreKinds.NODE, volume.location().node())
                     .map(other -> "it is on '%s'".formatted(other.name()))
                     .orElse("that worker lacks its pool");
             throw CommandPreconditions.conflict(

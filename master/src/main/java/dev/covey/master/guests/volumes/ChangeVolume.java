@@ -10,7 +10,8 @@ import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.ValueFormat;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
@@ -55,7 +56,7 @@ public record ChangeVolume(String volume, UpdateVolumeRequest request) implement
 
     @Override
     public Kind kind() {
-        return Kind.VOLUME;
+        return GuestKinds.VOLUME;
     }
 
     @Override

@@ -1,25 +1,26 @@
 package dev.covey.master.guests.volumes;
 
-import dev.covey.master.guests.instances.ImageChecks;
+import dev.covey.master.guests.images.ImageChecks;
 import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.ImageSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.PoolSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
@@ -53,7 +54,7 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.VOLUME;
+        return GuestKinds.VOLUME;
     }
 
     @Override
@@ -64,7 +65,7 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
     @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
-        Optional<Resource<PoolSpec, NoStatus>> pool = request.pool().map(name -> resources.find(Type.POOL, name));
+        Optional<Resource<PoolSpec, NoStatus>> pool = request.pool().map(name -> resources.find(GuestKinds.POOL, name));
         Optional<Resource<ImageSpec, NoStatus>> image =
                 request.image().map(name -> ImageChecks.requireComplete(resources, name));
         image.ifPresent(found ->
@@ -80,13 +81,13 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
         ResourceMeta meta = context.newMeta(request.name());
         return CommandPlan.of(
                 context.newTransaction().create(meta, spec),
-                new Key(Kind.VOLUME, meta.id()),
+                new Key(GuestKinds.VOLUME, meta.id()),
                 "name %s, %d bytes".formatted(request.name(), spec.bytes()));
     }
 
     /** Returns the id of a worker; refuses one that lacks the pool. */
     static String workerWith(Resources resources, Optional<PoolSpec> pool, String name) {
-        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, name);
+        Resource<NodeSpec, NodeStatus> node = resources.find(CoreKinds.NODE, name);
         NodePurpose.INSTANCES.require("node", node);
         FieldChecks.that(
                 pool.map(spec -> spec.nodes().contains(node.id())).orElse(true),

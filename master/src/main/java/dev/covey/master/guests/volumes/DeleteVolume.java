@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
@@ -17,7 +18,7 @@ public record DeleteVolume(String volume) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.VOLUME;
+        return GuestKinds.VOLUME;
     }
 
     @Override

@@ -6,14 +6,14 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.InstanceOptions;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public record DetachVolume(String volume) implements Command {
 
     @Override
     public Kind kind() {
-        return Kind.VOLUME;
+        return GuestKinds.VOLUME;
     }
 
     @Override
@@ -39,22 +39,24 @@ public record DetachVolume(String volume) implements Command {
     public CommandPlan plan(CommandContext context) {
         PlacedVolume found = PlacedVolume.find(context.resources(), volume);
         TransactionBuilder builder = context.newTransaction();
-        context.resources().get(Type.WORKER_INSTANCE, found.spec().instance()).ifPresent(instance -> {
-            InstanceOptions options = instance.spec().options();
-            if (options.rootVolume().equals(Optional.of(found.id()))) {
-                throw CommandPreconditions.conflict(
-                        "root_volume",
-                        "Instance '%s' boots from '%s'. Only a data volume can be detached."
-                                .formatted(instance.name(), found.name()));
-            }
-            InstanceMigration.requireNone(context.resources(), instance, builder);
-            requireStoppedIfContainer(instance);
-            List<VolumeMount> others = options.volumes().stream()
-                    .filter(mount -> !mount.volume().equals(found.id()))
-                    .toList();
-            builder.update(instance, instance.spec().with(options.withVolumes(others)))
-                    .update(found.resource(), found.spec().attachedTo(""));
-        });
+        context.resources()
+                .get(GuestKinds.WORKER_INSTANCE, found.spec().instance())
+                .ifPresent(instance -> {
+                    InstanceOptions options = instance.spec().options();
+                    if (options.rootVolume().equals(Optional.of(found.id()))) {
+                        throw CommandPreconditions.conflict(
+                                "root_volume",
+                                "Instance '%s' boots from '%s'. Only a data volume can be detached."
+                                        .formatted(instance.name(), found.name()));
+                    }
+                    InstanceMigration.requireNone(context.resources(), instance, builder);
+                    requireStoppedIfContainer(instance);
+                    List<VolumeMount> others = options.volumes().stream()
+                            .filter(mount -> !mount.volume().equals(found.id()))
+                            .toList();
+                    builder.update(instance, instance.spec().with(options.withVolumes(others)))
+                            .update(found.resource(), found.spec().attachedTo(""));
+                });
         return CommandPlan.of(builder, found.resource().key(), "name " + found.name());
     }
 

@@ -11,15 +11,14 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.NoStatus;
-import dev.covey.model.PoolSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.runtime.ids.IdGenerator;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +33,7 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(Type.POOL, PoolView.class)
+                ResourceKind.of(GuestKinds.POOL, PoolView.class)
                         .delete(
                                 new Verb(
                                         "delete",
@@ -70,14 +69,14 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
     private ApiResponse create(ApiCall call) {
         var body = call.body(CreatePoolRequest.class);
         FieldChecks.name("name", body.name());
-        if (executor.reader().local().named(Type.POOL, body.name()).isPresent()) {
-            throw new ProblemException(new Problem.AlreadyExists(Kind.POOL, body.name()));
+        if (executor.reader().local().named(GuestKinds.POOL, body.name()).isPresent()) {
+            throw new ProblemException(new Problem.AlreadyExists(GuestKinds.POOL, body.name()));
         }
         return start(call, ids.id(), body.name(), new PoolSpec(body.driver(), body.source(), List.of()), body.nodes());
     }
 
     private ApiResponse extend(ApiCall call) {
-        Resource<PoolSpec, NoStatus> pool = executor.reader().local().find(Type.POOL, call.variable("pool"));
+        Resource<PoolSpec, NoStatus> pool = executor.reader().local().find(GuestKinds.POOL, call.variable("pool"));
         return start(
                 call,
                 pool.id(),

@@ -1,6 +1,5 @@
 package dev.covey.master.guests.volumes;
 
-import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -9,17 +8,19 @@ import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.PluralForms;
-import dev.covey.model.PoolSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -67,7 +68,7 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
         String id = asked.pool();
         PoolSpec wanted = asked.spec();
         List<String> usable = new ArrayList<>(context.resources()
-                .get(Type.POOL, id)
+                .get(GuestKinds.POOL, id)
                 .map(pool -> pool.spec().nodes())
                 .orElse(List.of()));
         String lastFailure = "There is no ready worker.";
@@ -109,7 +110,7 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
 
     private static List<Resource<NodeSpec, NodeStatus>> candidates(
             Resources resources, PoolSpec wanted, List<String> known) {
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .filter(node -> node.spec().serves(NodePurpose.INSTANCES) && !known.contains(node.id()))
                 .filter(node -> wanted.nodes().isEmpty()
                         ? node.status()
@@ -124,7 +125,7 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
 
         @Override
         public Kind kind() {
-            return Kind.POOL;
+            return GuestKinds.POOL;
         }
 
         @Override
@@ -136,7 +137,7 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
         public CommandPlan plan(CommandContext context) {
             TransactionBuilder builder = context.newTransaction();
             context.resources()
-                    .get(Type.POOL, id)
+                    .get(GuestKinds.POOL, id)
                     .ifPresentOrElse(
                             old -> builder.update(
                                     old,
@@ -146,7 +147,7 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
                                             Stream.concat(old.spec().nodes().stream(), spec.nodes().stream())
                                                     .toList())),
                             () -> builder.create(ResourceMeta.first(id, name, context.now()), spec));
-            return CommandPlan.of(builder, new Key(Kind.POOL, id), "name " + name);
+            return CommandPlan.of(builder, new Key(GuestKinds.POOL, id), "name " + name);
         }
     }
 }

@@ -3,9 +3,9 @@ package dev.covey.master.guests.volumes;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.model.PoolSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.storage.PoolSpec;
 import java.util.List;
 
 /**
@@ -23,7 +23,7 @@ public record PoolView(
                 spec.driver(),
                 spec.source(),
                 spec.nodes().stream()
-                        .map(id -> context.name(Type.NODE, id))
+                        .map(id -> context.name(CoreKinds.NODE, id))
                         .filter(name -> !name.isEmpty())
                         .sorted()
                         .toList());

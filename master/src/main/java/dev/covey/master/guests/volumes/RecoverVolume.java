@@ -8,10 +8,11 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 
@@ -31,7 +32,7 @@ public record RecoverVolume(String volume, RecoverVolumeRequest request) impleme
 
     @Override
     public Kind kind() {
-        return Kind.VOLUME;
+        return GuestKinds.VOLUME;
     }
 
     @Override
@@ -48,7 +49,7 @@ public record RecoverVolume(String volume, RecoverVolumeRequest request) impleme
                     "not_in_doubt",
                     "Volume '%s' needs no recovery: the cluster knows its newest copy.".formatted(found.name()));
         }
-        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, request.from());
+        Resource<NodeSpec, NodeStatus> node = resources.find(CoreKinds.NODE, request.from());
         NewestCopy copies = new NewestCopy(resources, found);
         if (!copies.isOn(node.id())) {
             throw CommandPreconditions.conflict(

@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 
 /**
  * Starts an operation on a volume.
@@ -18,7 +19,7 @@ record StartVolumeAction(String id, VolumeAction what, String volume, String sna
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override

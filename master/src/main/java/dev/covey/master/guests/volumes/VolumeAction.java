@@ -4,10 +4,11 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.ShellWords;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 
@@ -54,7 +55,7 @@ public enum VolumeAction {
             case ROLL_BACK -> {
                 var _ = find(volume, snapshot);
                 resources
-                        .get(Type.INSTANCE, volume.spec().instance())
+                        .get(GuestKinds.INSTANCE, volume.spec().instance())
                         .filter(instance -> instance.status()
                                 .filter(status -> status.state() == InstanceStatus.State.STOPPED)
                                 .isEmpty())
@@ -71,7 +72,7 @@ public enum VolumeAction {
             case REPLICATE ->
                 FieldChecks.require(
                         volume.replicaNode()
-                                .flatMap(node -> resources.get(Type.NODE, node))
+                                .flatMap(node -> resources.get(CoreKinds.NODE, node))
                                 .isPresent(),
                         "volume",
                         "'" + volume.name() + "' is not replicated.");

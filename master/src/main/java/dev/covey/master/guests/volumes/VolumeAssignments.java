@@ -11,7 +11,7 @@ import dev.covey.master.platform.dispatch.ObservedStatusRows;
 import dev.covey.master.platform.dispatch.PlacedItem;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ItemStatus;
 import java.time.Instant;
@@ -24,13 +24,13 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
 
     @Override
     public Kind kind() {
-        return Kind.VOLUME;
+        return GuestKinds.VOLUME;
     }
 
     @Override
     public List<PlacedItem> build(Resources resources, String id) {
         return resources
-                .get(Type.VOLUME, id)
+                .get(GuestKinds.VOLUME, id)
                 .map(volume -> new GuestItemBuilder(resources, unsealer).volume(PlacedVolume.of(resources, volume)))
                 .orElse(List.of());
     }
@@ -42,7 +42,7 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
 
     @Override
     public List<Key> affected(Resources resources, Key key) {
-        Stream<Key> guest = resources.get(Type.VOLUME, key.id()).stream()
+        Stream<Key> guest = resources.get(GuestKinds.VOLUME, key.id()).stream()
                 .map(volume -> volume.spec().instance())
                 .filter(instance -> !instance.isEmpty())
                 .flatMap(instance -> InstanceAssignments.withVolumes(resources, instance).stream());

@@ -3,8 +3,8 @@ package dev.covey.master.guests.volumes;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public final class VolumeChecks {
     /** Refuses a change to a volume while its instance migrates. */
     static void requireNotMigrating(Resources resources, PlacedVolume volume, TransactionBuilder builder) {
         resources
-                .get(Type.INSTANCE, volume.spec().instance())
+                .get(GuestKinds.INSTANCE, volume.spec().instance())
                 .ifPresent(instance -> InstanceMigration.requireNone(resources, instance, builder));
     }
 

@@ -8,8 +8,8 @@ import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -80,7 +80,7 @@ public final class VolumeCopyReports implements DispatchFeature {
     }
 
     private static Set<String> unverified(Resources resources) {
-        return resources.list(Type.VOLUME).stream()
+        return resources.list(GuestKinds.VOLUME).stream()
                 .filter(volume -> PlacedVolume.of(resources, volume).isUnverified(resources.view()))
                 .map(Resource::id)
                 .collect(Collectors.toSet());

@@ -5,11 +5,11 @@ import dev.covey.master.guests.placement.VolumeDecision;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.master.platform.operations.StartOperation;
-import dev.covey.model.Kind;
-import dev.covey.model.OperationSpec;
 import dev.covey.model.PluralForms;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 public final class VolumeDataLoss {
     /** The rules, for the API's command runner. */
     public static final List<DataLossRule> RULES = List.of(
-            new DataLossRule(Kind.VOLUME, VolumeDataLoss::ofVolume),
-            new DataLossRule(Kind.NODE, VolumeDataLoss::ofNode),
+            new DataLossRule(GuestKinds.VOLUME, VolumeDataLoss::ofVolume),
+            new DataLossRule(CoreKinds.NODE, VolumeDataLoss::ofNode),
             new DataLossRule(VolumeDecision.PREFIX, VolumeDataLoss::ofDecision),
             StartOperation.destroying(
                     VolumeAction.ROLL_BACK.type(),
@@ -40,7 +40,7 @@ public final class VolumeDataLoss {
     }
 
     private static Stream<String> ofVolume(String id, Resources before, Resources after) {
-        return before.get(Type.VOLUME, id).stream()
+        return before.get(GuestKinds.VOLUME, id).stream()
                 .flatMap(old -> loss(PlacedVolume.of(before, old), before, after).stream());
     }
 
@@ -48,14 +48,14 @@ public final class VolumeDataLoss {
         if (exists(after, id)) {
             return Stream.empty();
         }
-        return before.list(Type.VOLUME).stream()
+        return before.list(GuestKinds.VOLUME).stream()
                 .flatMap(old -> loss(PlacedVolume.of(before, old), before, after).stream())
                 .sorted();
     }
 
     /** The choice of a copy after a restore destroys nothing, because the other copies become volumes. */
     private static Stream<String> ofDecision(String id, Resources before, Resources after) {
-        return before.get(Type.VOLUME, id).stream()
+        return before.get(GuestKinds.VOLUME, id).stream()
                 .map(volume -> PlacedVolume.of(before, volume))
                 .filter(volume -> !volume.isUnverified(before.view())
                         && after.view().get(VolumeDecision.PREFIX + id).isPresent())
@@ -82,7 +82,7 @@ public final class VolumeDataLoss {
         if (!old.spec().holdsData() || old.spec().deleting()) {
             return Optional.empty();
         }
-        Optional<PlacedVolume> next = after.get(Type.VOLUME, old.id())
+        Optional<PlacedVolume> next = after.get(GuestKinds.VOLUME, old.id())
                 .filter(volume -> !volume.spec().deleting())
                 .map(volume -> PlacedVolume.of(after, volume));
         if (next.isEmpty()) {
@@ -122,6 +122,6 @@ public final class VolumeDataLoss {
     }
 
     private static boolean exists(Resources resources, String node) {
-        return resources.get(Type.NODE, node).isPresent();
+        return resources.get(CoreKinds.NODE, node).isPresent();
     }
 }

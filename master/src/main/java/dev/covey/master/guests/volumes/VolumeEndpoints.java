@@ -16,14 +16,13 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.DisplayNames;
-import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -51,10 +50,10 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
     }
 
     private static ResourceKind<VolumeSpec, VolumeStatus> declare() {
-        return ResourceKind.of(Type.VOLUME, VolumeView.class)
+        return ResourceKind.of(GuestKinds.VOLUME, VolumeView.class)
                 .writtenBy(AccessLevel.OPERATOR)
-                .refersTo(Kind.POOL, VolumeSpec::pool)
-                .refersTo(Kind.IMAGE, VolumeEndpoints::awaitedImage)
+                .refersTo(GuestKinds.POOL, VolumeSpec::pool)
+                .refersTo(GuestKinds.IMAGE, VolumeEndpoints::awaitedImage)
                 .write(
                         "create",
                         "Creates a volume.",

@@ -1,7 +1,5 @@
 package dev.covey.master.guests.volumes;
 
-import dev.covey.master.guests.instances.JobRequest;
-import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
@@ -10,10 +8,13 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.requests.JobRequest;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.v1.NodeRequest;
@@ -121,7 +122,7 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
 
         @Override
         public Kind kind() {
-            return Kind.VOLUME;
+            return GuestKinds.VOLUME;
         }
 
         @Override

@@ -5,12 +5,12 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
-import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -78,9 +78,10 @@ public record VolumeView(
     public static VolumeView of(Resource<?, ?> resource, VolumeSpec spec, ViewContext context) {
         Optional<VolumeStatus> status = resource.status().map(VolumeStatus.class::cast);
         PlacedVolume volume = PlacedVolume.of(
-                context.resources(), new Resource<>(Kind.VOLUME, resource.meta(), spec, status, resource.revision()));
+                context.resources(),
+                new Resource<>(GuestKinds.VOLUME, resource.meta(), spec, status, resource.revision()));
         String node = volume.location().node();
-        String path = context.resources().get(Type.WORKER_INSTANCE, spec.instance()).stream()
+        String path = context.resources().get(GuestKinds.WORKER_INSTANCE, spec.instance()).stream()
                 .flatMap(instance -> instance.spec().options().volumes().stream())
                 .filter(mount -> mount.volume().equals(resource.id()))
                 .map(VolumeMount::path)
@@ -89,10 +90,10 @@ public record VolumeView(
         return new VolumeView(
                 ResourceHeader.of(resource),
                 spec.bytes(),
-                context.name(Type.POOL, spec.pool()),
+                context.name(GuestKinds.POOL, spec.pool()),
                 volume.isShared(),
                 spec.instance(),
-                context.name(Type.INSTANCE, spec.instance()),
+                context.name(GuestKinds.INSTANCE, spec.instance()),
                 path,
                 spec.holdsData(),
                 spec.replication().map(replication -> replication(volume, replication, context)),
@@ -103,7 +104,7 @@ public record VolumeView(
                         status.map(VolumeStatus::state).orElse(VolumeStatus.State.PENDING),
                         status.map(VolumeStatus::why).orElse(""),
                         node,
-                        context.name(Type.NODE, node),
+                        context.name(CoreKinds.NODE, node),
                         status.map(VolumeStatus::generation).orElse(0L),
                         status.flatMap(VolumeStatus::failover),
                         status.filter(each -> each.state() == VolumeStatus.State.BLOCKED)
@@ -115,7 +116,7 @@ public record VolumeView(
 
     private static ReplicationView replication(
             PlacedVolume volume, VolumeSpec.Replication replication, ViewContext context) {
-        String worker = context.name(Type.NODE, volume.replicaNode().orElse(replication.node()));
+        String worker = context.name(CoreKinds.NODE, volume.replicaNode().orElse(replication.node()));
         return worker.isEmpty()
                 ? new ReplicationView(
                         "(removed)",

@@ -3,7 +3,7 @@ package dev.covey.master.guests.volumes;
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.guests.placement.PlacedVolume;
-import dev.covey.model.Type;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,7 +67,7 @@ public enum VolumeWorkload implements WorkloadKind {
 
     @Override
     public Stream<String> namesOn(Resources resources, String node) {
-        return resources.list(Type.VOLUME).stream()
+        return resources.list(GuestKinds.VOLUME).stream()
                 .map(volume -> PlacedVolume.of(resources, volume))
                 .filter(volume -> isOn(volume, node))
                 .map(PlacedVolume::name);

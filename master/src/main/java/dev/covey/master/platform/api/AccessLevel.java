@@ -1,6 +1,6 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.model.AccessRole;
+import dev.covey.model.cluster.access.AccessRole;
 
 /** The authorization that an API endpoint requires. */
 public enum AccessLevel {

@@ -6,9 +6,9 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.model.AccessRole;
-import dev.covey.model.TokenScope;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.TokenScope;
+import dev.covey.model.vpn.VpnKinds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ public record ApiEndpoint(
                 "user",
                 call.caller()
                         .actor()
-                        .find(reader.reading(call.request()).resources(), Type.USER, call.variable("user"))
+                        .find(reader.reading(call.request()).resources(), VpnKinds.USER, call.variable("user"))
                         .id());
         return handler.handle(new ApiCall(call.request(), variables, call.authenticatedCaller(), call.requestId()));
     }

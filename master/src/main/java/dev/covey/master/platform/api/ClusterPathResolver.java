@@ -1,13 +1,13 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,15 +36,15 @@ final class ClusterPathResolver {
         boolean named = segments.size() > ID
                 && segments.get(0).equals("v1")
                 && segments.get(1).equals("clusters")
-                && Kind.ofPlural(segments.get(ID)).isEmpty();
+                && KindCatalog.ofPlural(segments.get(ID)).isEmpty();
         if (!named || isVerbOfSelf(segments)) {
             return new ResolvedPath(segments, Optional.empty());
         }
         String id = segments.get(ID).replaceFirst(":[a-z]+$", "");
         Resource<ClusterSpec, ClusterStatus> cluster = resources
-                .get(Type.CLUSTER, id)
+                .get(CoreKinds.CLUSTER, id)
                 .orElseThrow(() -> new ProblemException(
-                        new Problem.NotFound(Kind.CLUSTER, id.substring(0, Math.min(id.length(), 64)))));
+                        new Problem.NotFound(CoreKinds.CLUSTER, id.substring(0, Math.min(id.length(), 64)))));
         boolean elsewhere = segments.size() > ID + 1 && cluster.spec().remote().isPresent();
         if (!elsewhere && !(cluster.spec() instanceof OwnClusterSpec)) {
             return new ResolvedPath(segments, Optional.empty());

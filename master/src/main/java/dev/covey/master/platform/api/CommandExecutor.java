@@ -153,8 +153,7 @@ public final class CommandExecutor {
 
     private ApiResponse respond(int status, ApiCall call, CommandResult commandResult, String secretName) {
         var resources = reader.local();
-        Optional<? extends Resource<?, ?>> resource =
-                commandResult.subject().flatMap(key -> KindLookup.one(resources, key));
+        Optional<? extends Resource<?, ?>> resource = commandResult.subject().flatMap(key -> resources.get(key));
         if (resource.isEmpty()) {
             // The resource was deleted since, or its history was compacted: report only the
             // revision.

@@ -1,9 +1,9 @@
 package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
 
 /** Forwards an API request to a linked cluster on the caller's behalf. Thread-safe; blocks. */
 @FunctionalInterface

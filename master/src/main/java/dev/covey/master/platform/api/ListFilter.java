@@ -103,10 +103,7 @@ public final class ListFilter {
             return field.target()
                     .filter(_ -> comparesExactly())
                     .map(kind -> new Term(
-                            field,
-                            operator,
-                            resources.find(KindLookup.type(kind), value).id(),
-                            number))
+                            field, operator, resources.find(kind.type(), value).id(), number))
                     .orElse(this);
         }
 

@@ -6,10 +6,9 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.model.Kind;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.OwnClusterSpec;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,7 +46,7 @@ public final class ListHandler {
                 throw HttpErrors.malformed(
                         "watch_is_unfiltered", "A watch cannot be filtered, searched, sorted or paged.");
             }
-            return stream(call, EnumSet.of(kind), scope, false, false);
+            return stream(call, Set.of(kind), scope, false, false);
         }
         return page(
                 call,

@@ -123,7 +123,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
     }
 
     private static Stream<Entry> entry(Resources resources, Key key, String position) {
-        return KindLookup.one(resources, key).stream().map(resource -> new Entry(resource, position));
+        return resources.get(key).stream().map(resource -> new Entry(resource, position));
     }
 
     private static Stream<Entry> sorted(

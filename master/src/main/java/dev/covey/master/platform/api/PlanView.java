@@ -6,6 +6,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public record PlanView(
         List<String> destroys,
         @OmittedIfEmpty Optional<PlanRefusal> refusal) {
 
-    private static final Set<Kind> BOOKKEEPING = Set.of(Kind.AUDIT, Kind.EVENT, Kind.SESSION);
+    private static final Set<Kind> BOOKKEEPING = Set.of(CoreKinds.AUDIT, CoreKinds.EVENT, CoreKinds.SESSION);
 
     /** The fields that differ between two views without having been changed. */
     private static final Set<String> VOLATILE = Set.of("generation", "revision", "live");
@@ -106,7 +107,7 @@ public record PlanView(
     }
 
     private static Optional<JsonNode> view(Resources resources, Key key, LiveState live) {
-        return KindLookup.one(resources, key).map(resource -> Json.tree(new ViewContext(resources, live).of(resource)));
+        return resources.get(key).map(resource -> Json.tree(new ViewContext(resources, live).of(resource)));
     }
 
     /** Returns the fields in which two views of a resource differ. */

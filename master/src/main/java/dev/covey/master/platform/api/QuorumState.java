@@ -1,6 +1,6 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.model.ClusterStatus;
+import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;

@@ -4,9 +4,9 @@ import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
@@ -121,7 +121,7 @@ public final class StoreReader {
     }
 
     private boolean isEmpty() {
-        return store.view().list(Key.specPrefix(Kind.CLUSTER), "", 1).isEmpty();
+        return store.view().list(Key.specPrefix(CoreKinds.CLUSTER), "", 1).isEmpty();
     }
 
     private ProblemException outdated() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.Kind;
 import dev.covey.model.Setting;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.json.Json;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -74,7 +75,7 @@ final class ViewField {
     Optional<Kind> target() {
         return Optional.ofNullable(last)
                 .map(field -> field.getAnnotation(Setting.class))
-                .flatMap(setting -> Stream.of(setting.refersTo()).findFirst());
+                .flatMap(KindCatalog::targetOf);
     }
 
     /** Returns its values in a view; none if it is missing. Refuses a field that such views do not have. */

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.auth;
 
 import dev.covey.master.platform.command.CommandActor;
-import dev.covey.model.AccessRole;
+import dev.covey.model.cluster.access.AccessRole;
 import java.util.Optional;
 
 /**

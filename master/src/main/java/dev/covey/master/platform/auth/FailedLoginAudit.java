@@ -1,7 +1,7 @@
 package dev.covey.master.platform.auth;
 
-import dev.covey.model.AuditSpec;
 import dev.covey.model.PluralForms;
+import dev.covey.model.cluster.AuditSpec;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.ClientNetwork;
 import dev.covey.runtime.resource.TimeOrderedIds;

@@ -3,14 +3,14 @@ package dev.covey.master.platform.auth;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.model.AccessRole;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.TokenScope;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.TokenScope;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.EnumNames;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.X509Fingerprint;
@@ -136,7 +136,7 @@ public final class ForwardedHeaders {
         String pin = X509Fingerprint.ofKey(leaf.getPublicKey());
         return PeerName.of(leaf)
                 .filter(name -> name.kind() == PeerName.Kind.NODE)
-                .flatMap(name -> resources.get(Type.NODE, name.id()))
+                .flatMap(name -> resources.get(CoreKinds.NODE, name.id()))
                 .filter(node -> KeyChange.fits(resources.view(), node, pin));
     }
 }

@@ -2,15 +2,15 @@ package dev.covey.master.platform.auth;
 
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.SessionSpec;
-import dev.covey.model.TokenSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.SessionSpec;
+import dev.covey.model.cluster.access.TokenSpec;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Resources;
@@ -72,7 +72,7 @@ public final class RequestAuthenticator {
         return hash.matches("[0-9a-f]{64}")
                 && (tokenWithHash(hash, resources).isPresent()
                         || resources
-                                .get(Type.SESSION, hash)
+                                .get(CoreKinds.SESSION, hash)
                                 .filter(session -> isAhead(session.spec().expiresAt()))
                                 .flatMap(session -> admin(session, resources))
                                 .isPresent());
@@ -96,7 +96,7 @@ public final class RequestAuthenticator {
     private Optional<ApiCaller> tokenWithHash(String hash, Resources resources) {
         return SecretIndex.TOKEN
                 .id(resources.view(), hash)
-                .flatMap(id -> resources.get(Type.TOKEN, id))
+                .flatMap(id -> resources.get(CoreKinds.TOKEN, id))
                 .filter(t -> Sha256Digests.constantTimeEquals(t.spec().tokenHash(), hash))
                 .filter(t -> t.spec().expiresAt().map(this::isAhead).orElse(true))
                 .flatMap(t -> roleOf(t.spec(), resources)
@@ -110,7 +110,7 @@ public final class RequestAuthenticator {
         return token.owner().isEmpty()
                 ? Optional.of(token.role())
                 : resources
-                        .get(Type.ADMIN, token.owner())
+                        .get(CoreKinds.ADMIN, token.owner())
                         .flatMap(owner -> token.role().limitedTo(owner.spec().role()));
     }
 
@@ -130,7 +130,7 @@ public final class RequestAuthenticator {
         }
         String id = SessionCookies.sessionId(cookie.get());
         return resources
-                .get(Type.SESSION, id)
+                .get(CoreKinds.SESSION, id)
                 .filter(s -> isAhead(s.spec().expiresAt()))
                 .flatMap(s -> admin(s, resources))
                 .map(admin -> caller(request, admin, cookie.get(), resources));
@@ -138,7 +138,7 @@ public final class RequestAuthenticator {
 
     private static Optional<Resource<AdminSpec, NoStatus>> admin(
             Resource<SessionSpec, NoStatus> session, Resources resources) {
-        return resources.get(Type.ADMIN, session.spec().admin());
+        return resources.get(CoreKinds.ADMIN, session.spec().admin());
     }
 
     private static ApiCaller caller(

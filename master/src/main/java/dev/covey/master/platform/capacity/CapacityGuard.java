@@ -1,9 +1,9 @@
 package dev.covey.master.platform.capacity;
 
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
@@ -23,7 +23,8 @@ public final class CapacityGuard {
     private static final int SMALL_BYTES = 1024;
 
     /** These rows are pruned, and nobody could log in, delete or save a backup without them. */
-    private static final List<String> UNLIMITED = Stream.of(Kind.AUDIT, Kind.EVENT, Kind.SESSION, Kind.OPERATION)
+    private static final List<String> UNLIMITED = Stream.of(
+                    CoreKinds.AUDIT, CoreKinds.EVENT, CoreKinds.SESSION, CoreKinds.OPERATION)
             .flatMap(kind -> Stream.of(Key.specPrefix(kind), Key.statusPrefix(kind), Key.nameRow(kind, "")))
             .toList();
 

@@ -1,17 +1,19 @@
 package dev.covey.master.platform.claims;
 
-import dev.covey.model.AccessRole;
-import dev.covey.model.CidrBlock;
-import dev.covey.model.Claim;
-import dev.covey.model.ClaimUse;
-import dev.covey.model.ClaimedItem;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NetworkSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.SharedPorts;
 import dev.covey.model.Type;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.claims.Claim;
+import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.claims.ClaimedItem;
+import dev.covey.model.claims.SharedPorts;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.guests.NetworkSpec;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.PendingChanges;
@@ -47,14 +49,14 @@ public final class ClaimGuard {
      */
     public static void check(Resources resources, TransactionBuilder builder, AccessRole role) {
         List<Key> changed = builder.changes().stream()
-                .flatMap(change -> Key.ofSpecRow(change.key()).stream())
+                .flatMap(change -> KindCatalog.keyOfSpecRow(change.key()).stream())
                 // What a node brings with it is a fact. It blocks other claims, but nothing can refuse it.
-                .filter(key -> key.kind() != Kind.NODE && typeOf(key).isPresent())
+                .filter(key -> key.kind() != CoreKinds.NODE && typeOf(key).isPresent())
                 .toList();
         if (!changed.isEmpty() && new ClaimGuard(resources, builder.changes()).check(changed, role)) {
             ClaimRegistry.CLAIMANTS.forEach(type -> builder.expectUnchanged(Key.specPrefix(type.kind())));
-            // The status says on which worker an instance is.
-            builder.expectUnchanged(Key.statusPrefix(Kind.INSTANCE));
+            KindCatalog.with(Kind.Trait.PLACED_BY_STATUS)
+                    .forEach(kind -> builder.expectUnchanged(Key.statusPrefix(kind)));
         }
     }
 
@@ -163,7 +165,7 @@ public final class ClaimGuard {
     }
 
     private String place(Claim wanted, Claim other) {
-        return after.get(Type.NODE, wanted.isUnplaced() ? other.node() : wanted.node())
+        return after.get(CoreKinds.NODE, wanted.isUnplaced() ? other.node() : wanted.node())
                 .map(node -> " of node '%s'".formatted(node.name()))
                 .orElse("");
     }

@@ -1,11 +1,14 @@
 package dev.covey.master.platform.claims;
 
-import dev.covey.model.Claim;
-import dev.covey.model.Claimant;
-import dev.covey.model.ClaimedItem;
-import dev.covey.model.NodePurpose;
+import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.claims.Claim;
+import dev.covey.model.claims.Claimant;
+import dev.covey.model.claims.ClaimedItem;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
@@ -22,15 +25,9 @@ import java.util.stream.Stream;
 public final class ClaimRegistry {
 
     /** The kinds of which some resources are a {@link Claimant}. */
-    public static final List<Type<?, ?>> CLAIMANTS = List.of(
-            Type.NODE,
-            Type.CLUSTER,
-            Type.INBOUND,
-            Type.PANEL,
-            Type.LOAD_BALANCER,
-            Type.INSTANCE,
-            Type.NETWORK,
-            Type.DOMAIN);
+    public static final List<Type<?, ?>> CLAIMANTS = KindCatalog.with(Kind.Trait.CLAIMS).stream()
+            .<Type<?, ?>>map(Kind::type)
+            .toList();
 
     private final Resources resources;
     private final Map<ClaimedItem, List<Claim>> ports = new LinkedHashMap<>();
@@ -52,7 +49,7 @@ public final class ClaimRegistry {
      */
     public static ClaimRegistry of(Resources resources) {
         Stream<Claim> reported = resources.view().list(HostUsage.PREFIX).stream()
-                .flatMap(row -> resources.get(Type.NODE, row.id()).stream()
+                .flatMap(row -> resources.get(CoreKinds.NODE, row.id()).stream()
                         .flatMap(node -> Json.read(row.value(), HostUsage.class).claims(node, resources)));
         return new ClaimRegistry(resources, Stream.concat(claims(resources, CLAIMANTS), reported));
     }
@@ -125,7 +122,7 @@ public final class ClaimRegistry {
 
     private Stream<String> workersFor(Claim unplaced) {
         NodePurpose purpose = unplaced.use().isBalancer() ? NodePurpose.BALANCER : NodePurpose.INSTANCES;
-        return resources.list(Type.NODE).stream()
+        return resources.list(CoreKinds.NODE).stream()
                 .filter(node -> node.spec().serves(purpose))
                 .map(Resource::id);
     }

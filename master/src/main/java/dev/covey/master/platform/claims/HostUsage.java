@@ -1,12 +1,12 @@
 package dev.covey.master.platform.claims;
 
-import dev.covey.model.CidrBlock;
-import dev.covey.model.Claim;
-import dev.covey.model.ClaimUse;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.claims.Claim;
+import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import java.util.List;
@@ -83,7 +83,7 @@ public record HostUsage(
                         listeners.stream()
                                 .map(each -> program.apply(each).port(node.id(), each.port(), ClaimUse.PROGRAM)),
                         unreleased.entrySet().stream()
-                                .flatMap(each -> resources.get(Type.INSTANCE, each.getValue()).stream()
+                                .flatMap(each -> resources.get(GuestKinds.INSTANCE, each.getValue()).stream()
                                         .map(instance -> Claim.Owner.of(instance)
                                                 .part("the last start of")
                                                 .port(node.id(), each.getKey(), ClaimUse.INSTANCE))),

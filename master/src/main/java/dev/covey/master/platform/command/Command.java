@@ -1,7 +1,8 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.model.Kind;
-import java.util.EnumSet;
+import dev.covey.model.cluster.CoreKinds;
+import java.util.Set;
 
 /** A requested change to the cluster, with its input. It is pure: it reads only its context and returns a plan. */
 public interface Command {
@@ -22,7 +23,13 @@ public interface Command {
 
     /** Returns whether it keeps the cluster running or reachable, and so may add data when the store is full. */
     default boolean isEssential() {
-        return EnumSet.of(Kind.CLUSTER, Kind.NODE, Kind.JOIN_STRING, Kind.ADMIN, Kind.TOKEN, Kind.OPERATION)
+        return Set.of(
+                        CoreKinds.CLUSTER,
+                        CoreKinds.NODE,
+                        CoreKinds.JOIN_STRING,
+                        CoreKinds.ADMIN,
+                        CoreKinds.TOKEN,
+                        CoreKinds.OPERATION)
                 .contains(kind());
     }
 

@@ -1,20 +1,20 @@
 package dev.covey.master.platform.command;
 
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
-import dev.covey.model.AuditSpec;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
-import dev.covey.model.TokenScope;
 import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
+import dev.covey.model.cluster.AuditSpec;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.TokenScope;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
@@ -58,7 +58,7 @@ public record CommandActor(String name, AccessRole permission, String owner, Tok
         }
         return resource.spec() instanceof UserSpec user
                 ? user.settings().owner().equals(Optional.of(owner))
-                : resource.kind() == Kind.PLAN || resource.kind() == Kind.ROUTE;
+                : resource.kind() == VpnKinds.PLAN || resource.kind() == VpnKinds.ROUTE;
     }
 
     /** Returns the resource with this id or name. One that it does not see is refused as a missing one is. */

@@ -1,8 +1,8 @@
 package dev.covey.master.platform.command;
 
-import dev.covey.model.Key;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RequestId;
 import dev.covey.runtime.store.RequestLog;
@@ -89,7 +89,10 @@ final class CommandAttempt {
             case null -> {}
             case CommitOutcome.Done done ->
                 result.complete(new CommandResult(
-                        Key.parse(RequestLog.subject(view.keys(), id)), done.revision(), Optional.empty(), true));
+                        KindCatalog.parseKey(RequestLog.subject(view.keys(), id)),
+                        done.revision(),
+                        Optional.empty(),
+                        true));
             case CommitOutcome failure -> failWith(failure);
         }
         return result.isDone();

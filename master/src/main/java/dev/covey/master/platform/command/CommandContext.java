@@ -2,12 +2,12 @@ package dev.covey.master.platform.command;
 
 import dev.covey.master.platform.capacity.CapacityGuard;
 import dev.covey.master.platform.claims.ClaimGuard;
-import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.AuditSpec;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TimeOrderedIds;

@@ -1,11 +1,11 @@
 package dev.covey.master.platform.command;
 
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -45,7 +45,7 @@ public final class CommandPreconditions {
 
     /** Returns the operation that holds the topology lock, if any. */
     public static Optional<Resource<OperationSpec, OperationStatus>> holder(Resources resources) {
-        return resources.list(Type.OPERATION).stream()
+        return resources.list(CoreKinds.OPERATION).stream()
                 .filter(o -> o.spec().successor().isPresent())
                 .filter(o -> o.status().map(s -> !s.state().ended()).orElse(true))
                 .findFirst();

@@ -1,6 +1,7 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.model.Key;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
@@ -41,7 +42,7 @@ public record CommandPreview(
                 context.resources(),
                 after,
                 changes.stream()
-                        .flatMap(change -> Key.ofSpecRow(change.key()).stream())
+                        .flatMap(change -> KindCatalog.keyOfSpecRow(change.key()).stream())
                         .toList(),
                 effects,
                 context.dataLoss().losses(context.resources(), changes));

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.dispatch;
 
 import dev.covey.model.Epoch;
-import dev.covey.model.HostAlert;
+import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.wire.server.AgentStream;
 import dev.covey.wire.server.AuthenticatedNode;
 import dev.covey.wire.v1.FromMaster;

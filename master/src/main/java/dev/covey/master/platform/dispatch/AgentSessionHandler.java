@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.model.Epoch;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.v1.AskFull;
@@ -217,7 +217,7 @@ final class AgentSessionHandler {
     }
 
     private int heartbeatMillis() {
-        long nodes = context.resources().list(Type.NODE).size();
+        long nodes = context.resources().list(CoreKinds.NODE).size();
         return Math.clamp(nodes * 1000 / HEARTBEATS_A_SECOND, MIN_HEARTBEAT_MILLIS, MAX_HEARTBEAT_MILLIS);
     }
 
@@ -233,7 +233,7 @@ final class AgentSessionHandler {
                                 context.dependencies().time().now(),
                                 ahead(Instant.ofEpochMilli(heartbeat.getClockMillis()))),
                         inbound -> context.catalog()
-                                .nodeOf(new Key(Kind.INBOUND, inbound))
+                                .nodeOf(new Key(VpnKinds.INBOUND, inbound))
                                 .equals(Optional.of(session.node()))));
         Runnable answer = () -> session.send(FromMaster.newBuilder().setHeartbeat(seen(session, heartbeat)));
         if (context.sessions().open().size() > FEW_SESSIONS) {

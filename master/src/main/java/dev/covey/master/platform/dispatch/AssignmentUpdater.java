@@ -5,7 +5,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ItemStatus;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +22,7 @@ public final class AssignmentUpdater {
     private final AssignmentCatalog catalog;
     private final AgentSessionRegistry sessions;
     private final ObservedStatusRows observed;
-    private final Map<Kind, AssignmentSource> sources = new EnumMap<>(Kind.class);
+    private final Map<Kind, AssignmentSource> sources = new LinkedHashMap<>();
 
     AssignmentUpdater(AssignmentCatalog catalog, AgentSessionRegistry sessions, ReportBatchWriter reports) {
         this.catalog = catalog;

@@ -1,14 +1,13 @@
 package dev.covey.master.platform.dispatch;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
@@ -48,7 +47,7 @@ public record DispatchContext(
     /** A node that has not been removed. */
     public Optional<Resource<NodeSpec, NodeStatus>> member(String node) {
         return resources()
-                .get(Type.NODE, node)
+                .get(CoreKinds.NODE, node)
                 .filter(n -> n.status()
                         .filter(s -> s.state() == NodeStatus.State.REMOVED)
                         .isEmpty());
@@ -58,13 +57,13 @@ public record DispatchContext(
     public void event(EventSpec event) {
         Instant time = dependencies.time().now();
         String id = TimeOrderedIds.id(time, ids);
-        String row = new Key(Kind.EVENT, id).specRow();
+        String row = new Key(CoreKinds.EVENT, id).specRow();
         byte[] content = RowCodec.spec(ResourceMeta.first(id, id, time), event, Optional.empty());
         reports.write(new RowMutation.Put(row, content));
     }
 
     /** Creates an event about a node. */
     public static EventSpec nodeEvent(Severity severity, String reason, String node, String text) {
-        return new EventSpec(severity, reason, new Key(Kind.NODE, node).toString(), text);
+        return new EventSpec(severity, reason, new Key(CoreKinds.NODE, node).toString(), text);
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.master.platform.dispatch;
 
-import dev.covey.model.EventSpec;
+import dev.covey.model.cluster.EventSpec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

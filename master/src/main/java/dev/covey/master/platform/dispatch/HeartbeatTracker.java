@@ -1,6 +1,6 @@
 package dev.covey.master.platform.dispatch;
 
-import dev.covey.model.FailoverSettings;
+import dev.covey.model.cluster.FailoverSettings;
 import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
 import java.util.Map;

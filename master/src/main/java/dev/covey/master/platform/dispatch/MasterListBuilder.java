@@ -1,11 +1,11 @@
 package dev.covey.master.platform.dispatch;
 
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Master;
@@ -26,7 +26,7 @@ public final class MasterListBuilder {
                 .toList();
         return Masters.newBuilder()
                 .setRevision(resources.view().revision())
-                .addAllMasters(resources.list(Type.NODE).stream()
+                .addAllMasters(resources.list(CoreKinds.NODE).stream()
                         .filter(n -> n.spec().master())
                         .map(n -> master(n, active, stable))
                         .toList())

@@ -1,8 +1,7 @@
 package dev.covey.master.platform.dispatch;
 
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.v1.FromMaster;
@@ -14,8 +13,8 @@ import java.util.Set;
 /** Keeps the signed list of masters current and sends removed nodes away. For one thread. */
 final class MemberUpdater {
     /** The rows that it follows. */
-    static final List<String> WATCHED =
-            List.of(Key.specPrefix(Kind.NODE), Key.statusPrefix(Kind.NODE), Key.specPrefix(Kind.CLUSTER));
+    static final List<String> WATCHED = List.of(
+            Key.specPrefix(CoreKinds.NODE), Key.statusPrefix(CoreKinds.NODE), Key.specPrefix(CoreKinds.CLUSTER));
 
     private final DispatchContext context;
     private final List<DispatchFeature> features;
@@ -31,10 +30,10 @@ final class MemberUpdater {
 
     /** Applies changes of these spec and status rows. */
     void changed(List<String> rows) {
-        Set<String> nodes = ChangedRows.ids(rows, Kind.NODE);
+        Set<String> nodes = ChangedRows.ids(rows, CoreKinds.NODE);
         nodes.forEach(this::node);
         if (nodes.stream().anyMatch(this::isOrWasMaster)
-                || !ChangedRows.ids(rows, Kind.CLUSTER).isEmpty()) {
+                || !ChangedRows.ids(rows, CoreKinds.CLUSTER).isEmpty()) {
             listMasters();
         }
     }
@@ -43,7 +42,7 @@ final class MemberUpdater {
         return masters.getMastersList().stream()
                         .anyMatch(master -> master.getId().equals(node))
                 || context.resources()
-                        .get(Type.NODE, node)
+                        .get(CoreKinds.NODE, node)
                         .filter(each -> each.spec().master())
                         .isPresent();
     }
@@ -74,7 +73,7 @@ final class MemberUpdater {
                                 RefusalCodes.REMOVED, "This node was removed from the cluster.", true, masters)));
         context.heartbeats().forget(id);
         context.dependencies().metrics().remove(id);
-        if (context.resources().get(Type.NODE, id).isEmpty()) {
+        if (context.resources().get(CoreKinds.NODE, id).isEmpty()) {
             features.forEach(feature -> feature.nodeDeleted(id));
         }
     }

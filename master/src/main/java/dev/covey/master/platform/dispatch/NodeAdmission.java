@@ -1,9 +1,9 @@
 package dev.covey.master.platform.dispatch;
 
 import dev.covey.model.Epoch;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.wire.v1.Register;
 import java.time.Duration;
 import java.util.Optional;

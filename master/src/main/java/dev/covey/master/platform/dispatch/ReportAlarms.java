@@ -1,7 +1,7 @@
 package dev.covey.master.platform.dispatch;
 
-import dev.covey.model.EventSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.EventSpec;
 
 /** Raises the alarm for a report that Covey's agent would not send, once an hour for each node. For one thread. */
 public final class ReportAlarms {

@@ -6,12 +6,12 @@ import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.SseWriter;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.runtime.store.StoreLeadership;
 import java.io.IOException;
@@ -173,7 +173,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
                 .leadershipState()
                 .leader()
                 .filter(leader -> !leader.equals(self))
-                .flatMap(leader -> reader.local().get(Type.NODE, leader))
+                .flatMap(leader -> reader.local().get(CoreKinds.NODE, leader))
                 .map(node -> selector.to(node.id(), address(node.spec())));
     }
 

@@ -1,6 +1,5 @@
 package dev.covey.master.platform.kinds;
 
-import dev.covey.master.platform.api.KindLookup;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
@@ -54,7 +53,7 @@ record KindReferences(Collection<ResourceKind<?, ?>> kinds) {
         return KindCommand.like(write, context -> {
             CommandPlan plan = write.plan(context);
             for (Key key : added(context.resources(), plan.builder().changes())) {
-                Resource<?, ?> target = context.resources().require(KindLookup.type(key.kind()), key.id());
+                Resource<?, ?> target = context.resources().require(key.kind().type(), key.id());
                 plan.builder().expect(key.specRow(), target.revision());
             }
             return plan;

@@ -1,6 +1,5 @@
 package dev.covey.master.platform.kinds;
 
-import dev.covey.master.platform.api.KindLookup;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
@@ -15,6 +14,7 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
 import dev.covey.model.Type;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.lang.reflect.RecordComponent;
@@ -51,7 +51,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
             return new Field(
                     component.getName(),
                     setting,
-                    List.of(setting.refersTo()),
+                    KindCatalog.targetOf(setting).stream().toList(),
                     Json.readTree(Json.utf8(setting.byDefault())));
         }
     }
@@ -266,7 +266,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
      * unless nothing else is left, because an empty list may mean all.
      */
     private static JsonNode resolve(Kind kind, JsonNode names, JsonNode stored, Resources resources) {
-        Type<?, ?> type = KindLookup.type(kind);
+        Type<?, ?> type = kind.type();
         ArrayNode ids = Json.object().arrayNode();
         values(names)
                 .filter(name -> values(stored).noneMatch(name::equals)
@@ -278,7 +278,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     }
 
     private static Stream<Resource<?, ?>> targets(Kind kind, JsonNode ids, Resources resources) {
-        return values(ids).flatMap(id -> resources.get(KindLookup.type(kind), id).stream());
+        return values(ids).flatMap(id -> resources.get(kind.type(), id).stream());
     }
 
     private static Stream<String> values(JsonNode oneOrMany) {

@@ -1,12 +1,12 @@
 package dev.covey.master.platform.kinds;
 
-import dev.covey.master.platform.api.KindLookup;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.json.Json;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -60,8 +60,8 @@ record SettingsTable(Class<? extends Record> settings, List<String> shown) {
 
     private String nameOf(String column, String value, ViewContext views) {
         return field(column)
-                .flatMap(field -> Stream.of(field.getAnnotation(Setting.class).refersTo()))
-                .map(kind -> views.name(KindLookup.type(kind), value))
+                .flatMap(field -> KindCatalog.targetOf(field.getAnnotation(Setting.class)).stream())
+                .map(kind -> views.name(kind.type(), value))
                 .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElse(value);

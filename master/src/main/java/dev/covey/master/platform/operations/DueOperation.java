@@ -1,7 +1,7 @@
 package dev.covey.master.platform.operations;
 
-import dev.covey.model.OperationSpec;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.OperationSpec;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package dev.covey.master.platform.operations;
 
-import dev.covey.model.OperationSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
 import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
@@ -26,7 +26,7 @@ public final class JobContext {
         this.scope = scope;
         this.store = store;
         this.resumed = new Resources(store.view())
-                .get(Type.OPERATION, operation).flatMap(Resource::status).stream()
+                .get(CoreKinds.OPERATION, operation).flatMap(Resource::status).stream()
                         .flatMap(status -> status.stages().stream())
                         .anyMatch(each -> each.startedAt().isPresent());
     }
@@ -95,7 +95,7 @@ public final class JobContext {
      */
     public void step() throws InterruptedException {
         boolean cancelled = resources()
-                .get(Type.OPERATION, operation)
+                .get(CoreKinds.OPERATION, operation)
                 .map(o -> o.spec().cancelled() || o.spec().attempt() != spec.attempt())
                 .orElse(true);
         if (cancelled) {

@@ -1,6 +1,6 @@
 package dev.covey.master.platform.operations;
 
-import dev.covey.model.OperationSpec;
+import dev.covey.model.cluster.OperationSpec;
 import dev.covey.runtime.control.Effect;
 
 /**

@@ -1,10 +1,10 @@
 package dev.covey.master.platform.operations;
 
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.OperationStatus.State;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,8 +21,9 @@ public record OperationHistory(Optional<Resource<OperationSpec, OperationStatus>
 
     /** Returns the history of the matching operations. */
     public static OperationHistory of(Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> of) {
-        return new OperationHistory(
-                resources.list(Type.OPERATION).stream().filter(of).max(Comparator.comparing(OperationHistory::begun)));
+        return new OperationHistory(resources.list(CoreKinds.OPERATION).stream()
+                .filter(of)
+                .max(Comparator.comparing(OperationHistory::begun)));
     }
 
     /** Returns an operation of this type that is pending, waiting for its code, or running. */

@@ -1,6 +1,6 @@
 package dev.covey.master.platform.operations;
 
-import dev.covey.model.OperationSpec;
+import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.json.Json;
 import java.lang.reflect.RecordComponent;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.covey.master.platform.operations;
 
 import dev.covey.model.DisplayNames;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.OperationStatus.Stage;
-import dev.covey.model.OperationStatus.State;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.OperationStatus.Stage;
+import dev.covey.model.cluster.OperationStatus.State;
 import dev.covey.runtime.control.EffectUpdate;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.operations;
 
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -27,14 +27,14 @@ public record OperationScheduler(RecurringOperation recurring) implements Contro
     @Override
     public Set<String> inputs() {
         Set<String> inputs = new TreeSet<>(recurring.inputs());
-        inputs.add(Key.specPrefix(Kind.OPERATION));
-        inputs.add(Key.statusPrefix(Kind.OPERATION));
+        inputs.add(Key.specPrefix(CoreKinds.OPERATION));
+        inputs.add(Key.statusPrefix(CoreKinds.OPERATION));
         return inputs;
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.creation(Kind.OPERATION));
+        return Set.of(ControllerOutput.creation(CoreKinds.OPERATION));
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
@@ -23,7 +24,7 @@ record RecordStepResult(String operation, String step, String result) implements
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override
@@ -46,6 +47,6 @@ record RecordStepResult(String operation, String step, String result) implements
         view.get(OperationEffect.row(operation))
                 .ifPresent(running -> builder.expect(OperationEffect.row(operation), running.modRevision())
                         .put(OperationEffect.stepsRow(operation), Json.bytes(new StepResults(all))));
-        return CommandPlan.of(builder, new Key(Kind.OPERATION, operation), step);
+        return CommandPlan.of(builder, new Key(CoreKinds.OPERATION, operation), step);
     }
 }

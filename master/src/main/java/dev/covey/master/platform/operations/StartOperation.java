@@ -5,15 +5,15 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.ConfirmationCode;
-import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.OperationSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ConfirmationCode;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.OperationSpec;
 import dev.covey.pki.RandomText;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -51,11 +51,11 @@ public record StartOperation(String id, String type, String subject, Map<String,
      */
     public static DataLossRule destroying(String type, Function<OperationSpec, String> loss) {
         return new DataLossRule(
-                Kind.OPERATION,
-                (id, before, after) -> after.get(Type.OPERATION, id).stream()
+                CoreKinds.OPERATION,
+                (id, before, after) -> after.get(CoreKinds.OPERATION, id).stream()
                         .map(Resource::spec)
                         .filter(next -> next.type().equals(type)
-                                && before.get(Type.OPERATION, id)
+                                && before.get(CoreKinds.OPERATION, id)
                                         .filter(old -> old.spec().attempt() == next.attempt())
                                         .isEmpty())
                         .map(loss));
@@ -63,7 +63,7 @@ public record StartOperation(String id, String type, String subject, Map<String,
 
     @Override
     public Kind kind() {
-        return Kind.OPERATION;
+        return CoreKinds.OPERATION;
     }
 
     @Override
@@ -77,7 +77,7 @@ public record StartOperation(String id, String type, String subject, Map<String,
         OperationSpec spec = OperationSpec.of(type, subject, context.actor().name(), parameters);
         return CommandPlan.of(
                 context.newTransaction().create(meta(context), spec),
-                new Key(Kind.OPERATION, id),
+                new Key(CoreKinds.OPERATION, id),
                 type + " " + subject);
     }
 
@@ -89,14 +89,14 @@ public record StartOperation(String id, String type, String subject, Map<String,
      * @param announcement the event's first sentence
      */
     public CommandPlan planWithCode(CommandContext context, StoreSealer seals, String reason, String announcement) {
-        Key key = new Key(Kind.OPERATION, id);
+        Key key = new Key(CoreKinds.OPERATION, id);
         ResourceMeta meta = meta(context);
         SealedSecret code = seals.seal(key.specRow(), RandomText.of(context.ids()::secret, "0123456789", CODE_LENGTH));
         OperationSpec spec = OperationSpec.of(type, subject, context.actor().name(), parameters)
                 .with(ConfirmationCode.of(code, context.now().plus(CODE_LIFETIME)));
         String text = "%s Operation '%s' waits for its code.".formatted(announcement, meta.name());
         TransactionBuilder builder =
-                context.newTransaction().create(meta, spec).expectUnchanged(Key.specPrefix(Kind.OPERATION));
+                context.newTransaction().create(meta, spec).expectUnchanged(Key.specPrefix(CoreKinds.OPERATION));
         builder.event(
                 TimeOrderedIds.id(context.now(), context.ids()),
                 context.now(),

@@ -1,12 +1,13 @@
 package dev.covey.master.platform.outbound;
 
-import dev.covey.model.AccessRole;
-import dev.covey.model.CidrBlock;
+import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.HostPort;
-import dev.covey.model.SpecialNetworks;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.net.SpecialNetworks;
 import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -62,7 +63,7 @@ public final class OutboundPolicy {
                 .flatMap(List::stream)
                 .map(CidrBlock::parse)
                 .toList();
-        Set<InetAddress> nodes = resources.list(Type.NODE).stream()
+        Set<InetAddress> nodes = resources.list(CoreKinds.NODE).stream()
                 .flatMap(node -> node.spec().hosts().stream())
                 .flatMap(host -> HostLiterals.parse(host).stream())
                 .collect(Collectors.toSet());

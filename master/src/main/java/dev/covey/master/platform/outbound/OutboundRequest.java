@@ -1,6 +1,6 @@
 package dev.covey.master.platform.outbound;
 
-import dev.covey.model.SpecialNetworks;
+import dev.covey.model.net.SpecialNetworks;
 import dev.covey.runtime.task.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;

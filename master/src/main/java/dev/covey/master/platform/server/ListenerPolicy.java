@@ -1,8 +1,8 @@
 package dev.covey.master.platform.server;
 
 import dev.covey.master.platform.http.RequestPeer;
-import dev.covey.model.CidrBlock;
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.net.HostLiterals;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.covey.master.platform.server;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.time.Clock;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.covey.master.vpn.connections;
 
-import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -12,12 +11,14 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostPort;
-import dev.covey.model.InboundSettings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ConnectionReport;
 import dev.covey.wire.v1.NodeRequest;
@@ -57,9 +58,9 @@ public record ConnectionLogEndpoints(CommandExecutor executor, NodeRequestBroker
 
     private ApiResponse search(ApiCall call) {
         Resources resources = executor.reading(call).resources();
-        var node = resources.find(Type.NODE, call.variable("node"));
+        var node = resources.find(CoreKinds.NODE, call.variable("node"));
         ConnectionSearch search = new ConnectionSearch(resources, this::ask, question(call));
-        var inbounds = resources.stream(Type.INBOUND)
+        var inbounds = resources.stream(VpnKinds.INBOUND)
                 .filter(inbound -> inbound.spec().passes(node.id()))
                 .toList();
         if (inbounds.stream().allMatch(inbound -> inbound.spec().settings().connectionLogSeconds() == 0)) {

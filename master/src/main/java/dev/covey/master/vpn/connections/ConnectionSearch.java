@@ -1,13 +1,14 @@
 package dev.covey.master.vpn.connections;
 
 import dev.covey.master.vpn.connections.ConnectionSearchView.LoggedConnection;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ConnectionMatch;
 import dev.covey.wire.v1.ConnectionReport;
@@ -103,7 +104,7 @@ final class ConnectionSearch {
 
     private Optional<ConnectionReport> ask(
             Resource<InboundSpec, InboundStatus> inbound, String id, NodeRequest.Builder request) {
-        var node = resources.get(Type.NODE, id);
+        var node = resources.get(CoreKinds.NODE, id);
         try {
             if (node.isPresent() && !silent.contains(id)) {
                 ConnectionReport report = workers.apply(id, request);
@@ -145,7 +146,7 @@ final class ConnectionSearch {
 
     ConnectionSearchView result() {
         Set<Long> numbers = found.stream().map(each -> each.match().getUser()).collect(Collectors.toSet());
-        Map<Long, ResourceMeta> users = resources.stream(Type.USER)
+        Map<Long, ResourceMeta> users = resources.stream(VpnKinds.USER)
                 .filter(user -> numbers.contains(user.spec().number()))
                 .limit(numbers.size())
                 .collect(Collectors.toMap(user -> user.spec().number(), Resource::meta));

@@ -13,11 +13,10 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.kinds.KindCommand;
-import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
@@ -56,7 +55,7 @@ public record DeviceEndpoints(CommandExecutor executor) {
     private ApiResponse list(ApiCall call) {
         ReadResult result = executor.reading(call);
         StoreView view = result.resources().view();
-        Resource<UserSpec, UserStatus> user = result.resources().find(Type.USER, call.variable("user"));
+        Resource<UserSpec, UserStatus> user = result.resources().find(VpnKinds.USER, call.variable("user"));
         UserDevices all = UserDevices.of(view, user.id());
         List<String> allowed = all.allowed(user.spec().settings().deviceLimit().orElse(Integer.MAX_VALUE));
         List<DeviceView> views = all.devices().stream()
@@ -72,9 +71,9 @@ public record DeviceEndpoints(CommandExecutor executor) {
     }
 
     private ApiResponse forget(ApiCall call) {
-        return executor.finish(call, new KindCommand(Kind.USER, "forget-device", context -> {
+        return executor.finish(call, new KindCommand(VpnKinds.USER, "forget-device", context -> {
             StoreView view = context.resources().view();
-            Resource<UserSpec, UserStatus> user = context.resources().find(Type.USER, call.variable("user"));
+            Resource<UserSpec, UserStatus> user = context.resources().find(VpnKinds.USER, call.variable("user"));
             UserDevices all = UserDevices.of(view, user.id());
             UserDevices.KnownDevice device = all.find(call.variable("device"))
                     .orElseThrow(() -> CommandPreconditions.conflict(

@@ -5,9 +5,9 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 
@@ -22,7 +22,7 @@ public record RecordDevice(String user, String subscriptionHash, DeviceInfo devi
         return new Command() {
             @Override
             public Kind kind() {
-                return Kind.USER;
+                return VpnKinds.USER;
             }
 
             @Override
@@ -37,7 +37,7 @@ public record RecordDevice(String user, String subscriptionHash, DeviceInfo devi
 
             @Override
             public CommandPlan plan(CommandContext context) {
-                Resource<UserSpec, UserStatus> found = context.resources().require(Type.USER, user);
+                Resource<UserSpec, UserStatus> found = context.resources().require(VpnKinds.USER, user);
                 StoreView view = context.resources().view();
                 TransactionBuilder builder =
                         context.newTransaction().expect(found.key().specRow(), found.revision());

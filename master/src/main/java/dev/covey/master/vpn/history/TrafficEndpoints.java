@@ -9,8 +9,8 @@ import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -41,13 +41,13 @@ public record TrafficEndpoints(CommandExecutor executor, TrafficHistory history)
         int days = DAYS.of(call).map(TrafficEndpoints::days).orElse(TrafficHistory.DEFAULT_DAYS);
         ReadResult result = executor.reading(call);
         Resources resources = result.resources();
-        var user = Optional.ofNullable(call.variables().get("user")).map(name -> resources.find(Type.USER, name));
+        var user = Optional.ofNullable(call.variables().get("user")).map(name -> resources.find(VpnKinds.USER, name));
         Optional<String> node =
-                NODE.of(call).map(name -> resources.find(Type.NODE, name).id());
+                NODE.of(call).map(name -> resources.find(CoreKinds.NODE, name).id());
         TrafficHistory.Sums sums =
                 history.read(resources, days, user.map(one -> one.spec().number()), node);
         List<String> userIds = user.map(one -> List.of(one.id()))
-                .orElseGet(() -> resources.view().ids(Kind.USER));
+                .orElseGet(() -> resources.view().ids(VpnKinds.USER));
         return result.mark(ApiResponse.json(TrafficView.of(sums, resources, userIds)));
     }
 

@@ -1,7 +1,8 @@
 package dev.covey.master.vpn.history;
 
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
 import java.util.List;
@@ -34,10 +35,10 @@ public record TrafficView(
     static TrafficView of(TrafficHistory.Sums sums, Resources resources, List<String> userIds) {
         TrafficSum total =
                 TrafficSum.of("total", sums.days().values().stream().reduce(UsageCounter.ZERO, UsageCounter::plus));
-        Stream<TrafficSum> nodes = resources.list(Type.NODE).stream()
+        Stream<TrafficSum> nodes = resources.list(CoreKinds.NODE).stream()
                 .map(node -> TrafficSum.of(node.name(), sums.nodes().getOrDefault(node.id(), UsageCounter.ZERO)));
         Stream<TrafficSum> users = userIds.stream()
-                .flatMap(id -> resources.get(Type.USER, id).stream())
+                .flatMap(id -> resources.get(VpnKinds.USER, id).stream())
                 .map(user -> TrafficSum.of(
                         user.name(), sums.users().getOrDefault(user.spec().number(), UsageCounter.ZERO)));
         return new TrafficView(

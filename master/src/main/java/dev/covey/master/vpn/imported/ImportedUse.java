@@ -1,8 +1,8 @@
 package dev.covey.master.vpn.imported;
 
-import dev.covey.model.UserSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.UserSpec;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;

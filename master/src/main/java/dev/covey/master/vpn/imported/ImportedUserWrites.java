@@ -7,15 +7,15 @@ import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
-import dev.covey.model.AccessRole;
-import dev.covey.model.ImportedAccount;
-import dev.covey.model.Kind;
 import dev.covey.model.KindDescription;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.vpn.ImportedAccount;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import java.util.function.UnaryOperator;
 
 /** The writes that import users from another panel, and that retire what they keep from it. */
@@ -52,7 +52,7 @@ public final class ImportedUserWrites {
 
     private static Command command(WriteRequest write, ResourceKind<UserSpec, UserStatus> users, StoreSealer seals) {
         ImportUserRequest request = write.body(ImportUserRequest.class);
-        return new KindCommand(Kind.USER, IMPORT, context -> {
+        return new KindCommand(VpnKinds.USER, IMPORT, context -> {
             if (context.actor().permission() != AccessRole.ADMIN) {
                 throw new ProblemException(
                         new Problem.Forbidden("forbidden", "Importing users requires the role admin."));

@@ -2,8 +2,8 @@ package dev.covey.master.vpn.imported;
 
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public record ImportedView(
             Optional<Instant> secret = ImportedUse.SECRET.last(view, user);
             Instant since = context.live().time().instant().minus(RECENT);
             return new ImportedView(
-                    context.name(Type.PANEL, account.panel()),
+                    context.name(VpnKinds.PANEL, account.panel()),
                     account.id(),
                     account.upBytes() + account.downBytes(),
                     account.link().count() > 0,

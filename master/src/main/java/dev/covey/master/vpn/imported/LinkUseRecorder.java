@@ -12,14 +12,14 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class LinkUseRecorder {
     private record RecordUse(String user) implements Command {
         @Override
         public Kind kind() {
-            return Kind.USER;
+            return VpnKinds.USER;
         }
 
         @Override
@@ -62,7 +62,7 @@ public final class LinkUseRecorder {
 
         @Override
         public CommandPlan plan(CommandContext context) {
-            Resource<UserSpec, UserStatus> found = context.resources().require(Type.USER, user);
+            Resource<UserSpec, UserStatus> found = context.resources().require(VpnKinds.USER, user);
             TransactionBuilder builder =
                     context.newTransaction().expect(found.key().specRow(), found.revision());
             ImportedUse.LINK

@@ -2,9 +2,9 @@ package dev.covey.master.vpn.imported;
 
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public record OldToken(String panel, String token) {
      */
     public Optional<Resource<UserSpec, UserStatus>> user(Resources resources, SecretUnsealer unsealer, Instant now) {
         return resources
-                .get(Type.PANEL, panel)
+                .get(VpnKinds.PANEL, panel)
                 .filter(found -> found.spec().enabled())
                 .flatMap(found -> {
                     var index = new PanelIndex(resources, found, unsealer);

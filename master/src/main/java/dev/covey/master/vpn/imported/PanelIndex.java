@@ -1,12 +1,12 @@
 package dev.covey.master.vpn.imported;
 
 import dev.covey.master.platform.command.SecretUnsealer;
-import dev.covey.model.PanelSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.PanelSpec;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
@@ -49,7 +49,7 @@ final class PanelIndex {
     /** Returns the users who were imported from a panel. */
     static Stream<Resource<UserSpec, UserStatus>> users(Resources resources, String panel) {
         return resources.view().list(prefix(panel) + "u/").stream()
-                .flatMap(row -> resources.get(Type.USER, text(row)).stream())
+                .flatMap(row -> resources.get(VpnKinds.USER, text(row)).stream())
                 .filter(user -> user.spec().imported().isPresent());
     }
 
@@ -66,7 +66,7 @@ final class PanelIndex {
     List<Resource<UserSpec, UserStatus>> find(String term) {
         return resources.view().get(row(term)).stream()
                 .flatMap(row -> Stream.of(text(row).split(" ", -1)))
-                .flatMap(id -> resources.get(Type.USER, id).stream())
+                .flatMap(id -> resources.get(VpnKinds.USER, id).stream())
                 .toList();
     }
 

@@ -10,14 +10,14 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
-import dev.covey.model.PanelSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.PanelSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.RandomText;
 import dev.covey.pki.identity.CertificateFiles;
 import dev.covey.pki.identity.TlsCredentials;
@@ -38,10 +38,10 @@ public record PanelKind(StoreSealer seals) {
 
     /** Returns the declaration. */
     public ResourceKind<PanelSpec, NoStatus> declare() {
-        return ResourceKind.of(Type.PANEL, PanelView.class)
+        return ResourceKind.of(VpnKinds.PANEL, PanelView.class)
                 .write("create", "Creates a panel. An import does this for you.", PanelRequest.class, write -> {
                     PanelRequest request = write.body(PanelRequest.class);
-                    return new KindCommand(Kind.PANEL, "create", context -> create(request, context));
+                    return new KindCommand(VpnKinds.PANEL, "create", context -> create(request, context));
                 })
                 .update(
                         "Changes where and how a panel's old links are answered.",
@@ -67,10 +67,10 @@ public record PanelKind(StoreSealer seals) {
         FieldChecks.require(request.name().isPresent(), "name", "is required.");
         FieldChecks.require(request.software().isPresent(), "software", "is required.");
         FieldChecks.maxCount(
-                "panels", context.resources().view().ids(Kind.PANEL).size() + 1, MAX_PANELS);
+                "panels", context.resources().view().ids(VpnKinds.PANEL).size() + 1, MAX_PANELS);
         ResourceMeta meta = new LabelPatch(request.labels())
                 .of(context.newMeta(request.name().orElseThrow()));
-        var change = new ResourceChange(new Key(Kind.PANEL, meta.id()), context, context.newTransaction());
+        var change = new ResourceChange(new Key(VpnKinds.PANEL, meta.id()), context, context.newTransaction());
         String row = change.key().specRow();
         var empty = new PanelSpec(
                 request.software().orElseThrow(),
@@ -106,8 +106,9 @@ public record PanelKind(StoreSealer seals) {
                 request.urls().orElse(old.urls()),
                 request.nodes()
                         .map(names -> names.stream()
-                                .map(name ->
-                                        change.resources().find(Type.NODE, name).id())
+                                .map(name -> change.resources()
+                                        .find(CoreKinds.NODE, name)
+                                        .id())
                                 .toList())
                         .orElse(old.nodes()),
                 request.signingSecrets()

@@ -2,8 +2,8 @@ package dev.covey.master.vpn.imported;
 
 import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.PanelSpec;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.vpn.PanelSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

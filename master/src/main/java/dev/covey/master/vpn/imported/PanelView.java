@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
-import dev.covey.model.PanelSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.PanelSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public record PanelView(
                 spec.software(),
                 spec.enabled(),
                 spec.urls(),
-                context.resources().list(Type.NODE).stream()
+                context.resources().list(CoreKinds.NODE).stream()
                         .filter(spec::answeredBy)
                         .map(Resource::name)
                         .sorted()

@@ -10,17 +10,17 @@ import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.vpn.devices.DeviceInfo;
 import dev.covey.master.vpn.devices.UserDevices;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.ImportedAccount;
 import dev.covey.model.Key;
 import dev.covey.model.NoStatus;
-import dev.covey.model.PanelSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
+import dev.covey.model.vpn.ImportedAccount;
+import dev.covey.model.vpn.PanelSpec;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.PendingChanges;
@@ -58,7 +58,7 @@ final class UserImport {
         this.context = context;
         this.resources = context.resources();
         this.seals = seals;
-        this.panel = resources.find(Type.PANEL, request.panel());
+        this.panel = resources.find(VpnKinds.PANEL, request.panel());
         this.index = new PanelIndex(resources, panel, seals::open);
         this.pending = new PendingChanges(resources.view());
         this.rows = new TransactionBuilder(pending);
@@ -108,7 +108,7 @@ final class UserImport {
 
     private Resource<UserSpec, UserStatus> existing(StoreRow row) {
         return resources
-                .get(Type.USER, PanelIndex.text(row))
+                .get(VpnKinds.USER, PanelIndex.text(row))
                 .filter(user -> user.spec().imported().isPresent())
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "user_deleted", "This user was imported before and then deleted in Covey, and stays deleted."));
@@ -117,7 +117,7 @@ final class UserImport {
     private Resource<UserSpec, UserStatus> write(Command command) {
         CommandPlan plan = context.planPart(command);
         pending.add(plan.builder().conditions(), plan.builder().changes());
-        return resources.at(pending).require(Type.USER, plan.subject().id());
+        return resources.at(pending).require(VpnKinds.USER, plan.subject().id());
     }
 
     private Stream<DeviceInfo> devices() {
@@ -193,7 +193,7 @@ final class UserImport {
             merged.merge(
                     given.identity() + " " + given.flow().orElse(""),
                     given.on(given.routes().stream()
-                            .map(route -> resources.find(Type.ROUTE, route).id())
+                            .map(route -> resources.find(VpnKinds.ROUTE, route).id())
                             .toList()),
                     (one, other) -> one.on(Stream.concat(one.routes().stream(), other.routes().stream())
                             .toList()));
@@ -245,12 +245,13 @@ final class UserImport {
         if (resources.view().get(row.apply(panel.id())).isPresent()) {
             return;
         }
-        for (Resource<PanelSpec, NoStatus> other : resources.list(Type.PANEL)) {
+        for (Resource<PanelSpec, NoStatus> other : resources.list(VpnKinds.PANEL)) {
             if (resources.view().get(row.apply(other.id())).isPresent()) {
                 throw CommandPreconditions.conflict(
                         "route_taken",
                         "Route '%s' has the secrets of panel '%s'. Give each panel its own routes."
-                                .formatted(resources.require(Type.ROUTE, route).name(), other.name()));
+                                .formatted(
+                                        resources.require(VpnKinds.ROUTE, route).name(), other.name()));
             }
         }
         rows.put(row.apply(panel.id()), Json.utf8(route));

@@ -1,7 +1,7 @@
 package dev.covey.master.vpn.limits;
 
-import dev.covey.model.UserSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.UserSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;

@@ -2,12 +2,12 @@ package dev.covey.master.vpn.limits;
 
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.kinds.ResourceChange;
-import dev.covey.model.PlanSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.PlanSpec;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,7 +40,7 @@ public final class PlanTerms {
     public static UserSpec complete(UserSpec requested, Collection<String> given, ResourceChange change) {
         CommandContext context = change.context();
         Optional<UserSpec> old =
-                context.resources().get(Type.USER, change.key().id()).map(Resource::spec);
+                context.resources().get(VpnKinds.USER, change.key().id()).map(Resource::spec);
         UserSettings settings = old.map(was -> holdOrExpiry(was.settings(), requested.settings(), given))
                 .orElse(requested.settings());
         if (settings.plan().equals(old.flatMap(was -> was.settings().plan()))) {
@@ -104,7 +104,7 @@ public final class PlanTerms {
     }
 
     private static Optional<PlanSpec> planOf(UserSettings settings, Resources resources) {
-        return settings.plan().flatMap(id -> resources.get(Type.PLAN, id)).map(Resource::spec);
+        return settings.plan().flatMap(id -> resources.get(VpnKinds.PLAN, id)).map(Resource::spec);
     }
 
     /** A new hold replaces the expiry date, and lifting the date does not bring back a hold that has ended. */

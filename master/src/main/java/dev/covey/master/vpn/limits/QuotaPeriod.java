@@ -1,7 +1,7 @@
 package dev.covey.master.vpn.limits;
 
-import dev.covey.model.UserSettings;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.UserSettings;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,11 +1,10 @@
 package dev.covey.master.vpn.limits;
 
-import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.ResellerQuota;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.access.ResellerQuota;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
@@ -39,7 +38,7 @@ public final class ResellerQuotaController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.ADMIN), OwnerTraffic.PREFIX);
+        return Set.of(Key.specPrefix(CoreKinds.ADMIN), OwnerTraffic.PREFIX);
     }
 
     @Override
@@ -49,7 +48,7 @@ public final class ResellerQuotaController implements Controller {
 
     @Override
     public Collection<String> keys(Resources resources) {
-        return Stream.of(Key.specPrefix(Kind.ADMIN), OwnerTraffic.PREFIX, QuotaPeriod.PREFIX)
+        return Stream.of(Key.specPrefix(CoreKinds.ADMIN), OwnerTraffic.PREFIX, QuotaPeriod.PREFIX)
                 .flatMap(prefix -> resources.view().list(prefix).stream())
                 .map(StoreRow::id)
                 .distinct()
@@ -63,7 +62,7 @@ public final class ResellerQuotaController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String id, ReconcileContext context) {
-        var admin = context.resources().get(Type.ADMIN, id);
+        var admin = context.resources().get(CoreKinds.ADMIN, id);
         Optional<ResellerQuota> quota =
                 admin.flatMap(found -> found.spec().quota()).filter(each -> each.maxDataBytes() > 0);
         if (quota.isPresent()) {

@@ -1,7 +1,7 @@
 package dev.covey.master.vpn.limits;
 
-import dev.covey.model.EventSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.EventSpec;
 import java.time.Duration;
 import java.util.Locale;
 

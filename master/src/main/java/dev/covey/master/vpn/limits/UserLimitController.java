@@ -3,14 +3,14 @@ package dev.covey.master.vpn.limits;
 import dev.covey.master.cluster.notifications.WebhookMessage;
 import dev.covey.master.cluster.notifications.WebhookOutbox;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -29,9 +29,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Writes each user's {@link UserTransition} in one transaction with its events. Its keys are user ids. */
 public final class UserLimitController implements Controller {
 
-    private static final String USER = Key.specPrefix(Kind.USER);
-    private static final String PLAN = Key.specPrefix(Kind.PLAN);
-    private static final String CLUSTER = Key.specPrefix(Kind.CLUSTER);
+    private static final String USER = Key.specPrefix(VpnKinds.USER);
+    private static final String PLAN = Key.specPrefix(VpnKinds.PLAN);
+    private static final String CLUSTER = Key.specPrefix(CoreKinds.CLUSTER);
 
     /** Maps counter numbers to ids of users whom traffic can change. Only used to trigger reconciliation. */
     private final Map<Long, String> metered = new ConcurrentHashMap<>();
@@ -52,7 +52,7 @@ public final class UserLimitController implements Controller {
     @Override
     public Set<ControllerOutput> outputs() {
         return Set.of(
-                ControllerOutput.status(Kind.USER),
+                ControllerOutput.status(VpnKinds.USER),
                 ControllerOutput.rows(USER),
                 ControllerOutput.rows(OwnedUsers.PREFIX),
                 WebhookOutbox.ADDITIONS);
@@ -60,7 +60,7 @@ public final class UserLimitController implements Controller {
 
     @Override
     public Collection<String> keys(Resources resources) {
-        return resources.view().ids(Kind.USER);
+        return resources.view().ids(VpnKinds.USER);
     }
 
     @Override
@@ -78,7 +78,7 @@ public final class UserLimitController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        Optional<Resource<UserSpec, UserStatus>> user = context.resources().get(Type.USER, key);
+        Optional<Resource<UserSpec, UserStatus>> user = context.resources().get(VpnKinds.USER, key);
         if (user.isEmpty()) {
             metered.values().remove(key);
         }
@@ -109,7 +109,7 @@ public final class UserLimitController implements Controller {
     }
 
     private OwnClusterSpec cluster(Resources resources) {
-        var cluster = resources.get(Type.OWN_CLUSTER, clusterId).or(resources::ownCluster);
+        var cluster = resources.get(CoreKinds.OWN_CLUSTER, clusterId).or(resources::ownCluster);
         clusterId = cluster.map(Resource::id).orElse("");
         return cluster.map(Resource::spec).orElseGet(() -> OwnClusterSpec.initial(""));
     }
@@ -154,7 +154,9 @@ public final class UserLimitController implements Controller {
                 UsageCounter.of(resources.view(), spec.number()).used(spec.usedOffsetBytes()),
                 settings.dataLimitBytes(),
                 settings.expiresAt(),
-                settings.plan().flatMap(id -> resources.get(Type.PLAN, id)).map(Resource::name),
-                settings.owner().flatMap(id -> resources.get(Type.ADMIN, id)).map(Resource::name));
+                settings.plan().flatMap(id -> resources.get(VpnKinds.PLAN, id)).map(Resource::name),
+                settings.owner()
+                        .flatMap(id -> resources.get(CoreKinds.ADMIN, id))
+                        .map(Resource::name));
     }
 }

@@ -6,16 +6,17 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.kinds.WriteRequest;
-import dev.covey.model.AdminSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.NoStatus;
-import dev.covey.model.PlanSpec;
 import dev.covey.model.ProblemException;
-import dev.covey.model.ResellerQuota;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.ResellerQuota;
+import dev.covey.model.vpn.PlanSpec;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.PendingChanges;
@@ -45,9 +46,9 @@ public final class UserOwnership {
         String id = plan.subject().id();
         PendingChanges pending = new PendingChanges(context.resources().view());
         pending.add(List.of(), plan.builder().changes());
-        Optional<UserSpec> before = context.resources().get(Type.USER, id).map(Resource::spec);
+        Optional<UserSpec> before = context.resources().get(VpnKinds.USER, id).map(Resource::spec);
         Optional<UserSpec> after =
-                context.resources().at(pending).get(Type.USER, id).map(Resource::spec);
+                context.resources().at(pending).get(VpnKinds.USER, id).map(Resource::spec);
         if (reseller && after.isPresent()) {
             checkRoutes(before, after.get(), context.resources());
             checkPlan(before, after.get(), context);
@@ -59,7 +60,7 @@ public final class UserOwnership {
 
     private static void checkRequest(WriteRequest request, CommandContext context) {
         if (!request.target().isEmpty()) {
-            var _ = context.actor().find(context.resources(), Type.USER, request.target());
+            var _ = context.actor().find(context.resources(), VpnKinds.USER, request.target());
         }
         var account = account(context);
         JsonNode owner = request.json().path("owner");
@@ -71,9 +72,9 @@ public final class UserOwnership {
 
     /** Only administrators let a user into private networks. */
     private static void checkRoutes(Optional<UserSpec> before, UserSpec after, Resources resources) {
-        resources.list(Type.INBOUND).stream()
+        resources.list(VpnKinds.INBOUND).stream()
                 .filter(inbound -> !inbound.spec().settings().allowedNetworks().isEmpty())
-                .flatMap(inbound -> resources.get(Type.ROUTE, inbound.spec().route()).stream())
+                .flatMap(inbound -> resources.get(VpnKinds.ROUTE, inbound.spec().route()).stream())
                 .forEach(route -> FieldChecks.require(
                         !mayUse(after, route.id())
                                 || before.filter(was -> mayUse(was, route.id())).isPresent(),
@@ -98,7 +99,7 @@ public final class UserOwnership {
             return;
         }
         String names = plans.stream()
-                .flatMap(id -> context.resources().get(Type.PLAN, id).stream())
+                .flatMap(id -> context.resources().get(VpnKinds.PLAN, id).stream())
                 .map(plan -> "'" + plan.name() + "'")
                 .collect(Collectors.joining(", "));
         FieldChecks.require(
@@ -106,7 +107,7 @@ public final class UserOwnership {
                 "plan",
                 "must be one that you may sell: " + names + ".");
         PlanSpec plan = context.resources()
-                .require(Type.PLAN, after.settings().plan().orElseThrow())
+                .require(VpnKinds.PLAN, after.settings().plan().orElseThrow())
                 .spec();
         boolean isNewPlan = changed.contains("plan");
         for (String field : PlanTerms.exceededTerms(plan, after.settings(), context.now())) {
@@ -175,7 +176,7 @@ public final class UserOwnership {
     }
 
     private static Resource<AdminSpec, NoStatus> account(CommandContext context) {
-        return context.resources().require(Type.ADMIN, context.actor().owner());
+        return context.resources().require(CoreKinds.ADMIN, context.actor().owner());
     }
 
     private static ProblemException exceeded(String message) {

@@ -1,11 +1,11 @@
 package dev.covey.master.vpn.limits;
 
-import dev.covey.model.ResetSchedule;
 import dev.covey.model.Resource;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
-import dev.covey.model.UserStatus.State;
+import dev.covey.model.cluster.access.ResetSchedule;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.UserStatus.State;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;

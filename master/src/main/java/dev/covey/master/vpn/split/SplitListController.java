@@ -1,14 +1,13 @@
 package dev.covey.master.vpn.split;
 
-import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;
-import dev.covey.model.SplitListSpec;
-import dev.covey.model.SplitListStatus;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.SplitListSpec;
+import dev.covey.model.vpn.SplitListStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.EffectUpdate;
@@ -35,24 +34,24 @@ public final class SplitListController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.SPLIT_LIST));
+        return Set.of(Key.specPrefix(VpnKinds.SPLIT_LIST));
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.status(Kind.SPLIT_LIST), ControllerOutput.rows(DownloadedList.PREFIX));
+        return Set.of(ControllerOutput.status(VpnKinds.SPLIT_LIST), ControllerOutput.rows(DownloadedList.PREFIX));
     }
 
     @Override
     public Collection<String> keys(Resources resources) {
-        Set<String> keys = new TreeSet<>(resources.view().ids(Kind.SPLIT_LIST));
+        Set<String> keys = new TreeSet<>(resources.view().ids(VpnKinds.SPLIT_LIST));
         resources.view().list(DownloadedList.PREFIX).forEach(row -> keys.add(row.id()));
         return keys;
     }
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        var list = context.resources().get(Type.SPLIT_LIST, key);
+        var list = context.resources().get(VpnKinds.SPLIT_LIST, key);
         if (list.isPresent() && !list.get().spec().sources().isEmpty()) {
             return refresh(list.get(), context);
         }

@@ -7,16 +7,15 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.SplitListSpec;
-import dev.covey.model.SplitListStatus;
-import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.vpn.SplitListSpec;
+import dev.covey.model.vpn.SplitListStatus;
+import dev.covey.model.vpn.VpnKinds;
 
 /** Split lists, the destinations to which routes and inbounds refer for split tunnelling. */
 public final class SplitListKind {
@@ -25,7 +24,7 @@ public final class SplitListKind {
 
     /** Returns the declaration. */
     public static ResourceKind<SplitListSpec, SplitListStatus> declare() {
-        return ResourceKind.of(Type.SPLIT_LIST, SplitListView.class)
+        return ResourceKind.of(VpnKinds.SPLIT_LIST, SplitListView.class)
                 .settings(ResourceSettings.of(SplitListSpec.class).check((_, change) -> checkCount(change)))
                 .afterCreation("Use it with: covey route update ROUTE --split except --split-list %s")
                 .delete("Deletes a split list that no route or inbound uses.")
@@ -65,13 +64,13 @@ public final class SplitListKind {
     }
 
     private static void checkCount(ResourceChange change) {
-        var ids = change.resources().view().ids(Kind.SPLIT_LIST);
+        var ids = change.resources().view().ids(VpnKinds.SPLIT_LIST);
         if (ids.size() >= SplitListSpec.MAX_LISTS && !ids.contains(change.key().id())) {
             throw new ProblemException(new Problem.LimitReached(
                     "too_many_split_lists",
                     "A cluster can have %d split lists. Delete one first.".formatted(SplitListSpec.MAX_LISTS)));
         }
-        change.builder().expectUnchanged(Key.specPrefix(Kind.SPLIT_LIST));
+        change.builder().expectUnchanged(Key.specPrefix(VpnKinds.SPLIT_LIST));
     }
 
     /** The controller downloads the sources for every new generation. */

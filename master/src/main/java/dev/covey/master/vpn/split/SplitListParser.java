@@ -2,7 +2,7 @@ package dev.covey.master.vpn.split;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.SplitEntries;
+import dev.covey.model.vpn.SplitEntries;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

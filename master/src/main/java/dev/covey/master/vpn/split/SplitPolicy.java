@@ -1,6 +1,6 @@
 package dev.covey.master.vpn.split;
 
-import dev.covey.model.SplitMode;
+import dev.covey.model.vpn.SplitMode;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package dev.covey.master.vpn.split;
 
-import dev.covey.model.InboundSettings;
 import dev.covey.model.Resource;
-import dev.covey.model.RouteSpec;
-import dev.covey.model.SplitEntries;
-import dev.covey.model.SplitListSpec;
-import dev.covey.model.SplitMode;
-import dev.covey.model.Type;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.RouteSpec;
+import dev.covey.model.vpn.SplitEntries;
+import dev.covey.model.vpn.SplitListSpec;
+import dev.covey.model.vpn.SplitMode;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ public record SplitRouting(Map<String, SplitPolicy> policies, Map<String, Destin
     public static SplitRouting of(Resources resources) {
         Map<String, DestinationSet> lists = new HashMap<>();
         Map<String, String> digests = new HashMap<>();
-        for (var list : resources.list(Type.SPLIT_LIST)) {
+        for (var list : resources.list(VpnKinds.SPLIT_LIST)) {
             content(resources, list).ifPresent(set -> {
                 String digest = set.digest();
                 digests.put(list.id(), digest);
@@ -49,7 +49,7 @@ public record SplitRouting(Map<String, SplitPolicy> policies, Map<String, Destin
         }
         Map<String, SplitPolicy> policies = new HashMap<>();
         resources
-                .list(Type.INBOUND)
+                .list(VpnKinds.INBOUND)
                 .forEach(inbound -> policies.put(
                         inbound.id(), policy(resources, inbound.spec().settings(), digests)));
 
@@ -68,7 +68,7 @@ public record SplitRouting(Map<String, SplitPolicy> policies, Map<String, Destin
     }
 
     private static SplitPolicy policy(Resources resources, InboundSettings inbound, Map<String, String> digests) {
-        var pool = resources.get(Type.ROUTE, inbound.route());
+        var pool = resources.get(VpnKinds.ROUTE, inbound.route());
         Optional<RouteSpec> route = pool.map(Resource::spec).filter(_ -> inbound.split() == SplitMode.DEFAULT);
         String list = digests.getOrDefault(route.map(RouteSpec::splitList).orElse(inbound.splitList()), "");
         return new SplitPolicy(

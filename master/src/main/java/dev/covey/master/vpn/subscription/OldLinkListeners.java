@@ -2,8 +2,8 @@ package dev.covey.master.vpn.subscription;
 
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.ListenerSet;
-import dev.covey.model.HostPort;
-import dev.covey.model.PanelUrl;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.PanelUrl;
 import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

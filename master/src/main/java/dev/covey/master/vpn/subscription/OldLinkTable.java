@@ -1,7 +1,7 @@
 package dev.covey.master.vpn.subscription;
 
 import dev.covey.master.platform.http.ApiRequest;
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.wire.v1.PanelItem;
 import java.time.InstantSource;

@@ -5,7 +5,7 @@ import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.ProblemException;
-import dev.covey.model.SubscriptionUrl;
+import dev.covey.model.cluster.SubscriptionUrl;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.wire.v1.PanelUrlItem;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.covey.master.vpn.subscription;
 
 import dev.covey.master.platform.auth.SecretIndex;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Resources;
@@ -27,7 +27,7 @@ final class TokenLookup {
         String hash = BearerTokens.hash(token);
         return SecretIndex.SUBSCRIPTION
                 .id(view, hash)
-                .flatMap(id -> new Resources(view).get(Type.USER, id))
+                .flatMap(id -> new Resources(view).get(VpnKinds.USER, id))
                 .filter(user -> Sha256Digests.constantTimeEquals(user.spec().subscriptionHash(), hash));
     }
 }

@@ -12,9 +12,9 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindCommand;
-import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import java.time.Duration;
 import java.util.List;
@@ -85,7 +85,7 @@ public record ImportUploadEndpoints(CommandExecutor executor, Optional<ImportUpl
 
     /** The importer writes as root of this master, so the log must say who has started it. */
     private static Command audit(String panel) {
-        return new KindCommand(Kind.CLUSTER, "import", context -> {
+        return new KindCommand(CoreKinds.CLUSTER, "import", context -> {
             Key cluster = context.resources().needOwnCluster().key();
             String text = "%s has started to import the panel '%s'."
                     .formatted(context.actor().name(), panel);

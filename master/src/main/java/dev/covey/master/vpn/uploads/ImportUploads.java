@@ -1,7 +1,8 @@
 package dev.covey.master.vpn.uploads;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.ImportReport;
+import dev.covey.model.ProblemException;
+import dev.covey.model.vpn.ImportReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.HostPort;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.net.VirtualIp;
 import dev.covey.pki.join.JoinString;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;

@@ -2,16 +2,15 @@ package dev.covey.master.cluster.addresses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.DnsName;
-import dev.covey.model.HostPort;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.StableAddress;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.net.DnsName;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.util.List;
@@ -31,12 +30,12 @@ class DnsNameControllerTest {
     private void node(String id, int number, NodeStatus.State state, NodeRole... roles) {
         bench.seed.node(id, roles);
         List<NodeLink> links = List.of(new NodeLink(0, "10.0.0." + number, 0));
-        bench.seed.change(Type.NODE, id, spec -> spec.withLinks(links));
+        bench.seed.change(CoreKinds.NODE, id, spec -> spec.withLinks(links));
         is(id, state);
     }
 
     private void is(String id, NodeStatus.State state) {
-        bench.seed.status(Kind.NODE, id, new NodeStatus(state, bench.time.now(), "", "1.0", List.of()));
+        bench.seed.status(CoreKinds.NODE, id, new NodeStatus(state, bench.time.now(), "", "1.0", List.of()));
         bench.settle();
     }
 
@@ -46,7 +45,8 @@ class DnsNameControllerTest {
         node("m3", 3, NodeStatus.State.JOINING, NodeRole.MASTER);
         node("w1", 4, NodeStatus.State.READY, NodeRole.WORKER);
         bench.seed.cluster("c");
-        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withDnsName(Optional.of(NAME))));
+        bench.seed.change(
+                CoreKinds.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withDnsName(Optional.of(NAME))));
         bench.settle();
     }
 
@@ -93,7 +93,7 @@ class DnsNameControllerTest {
         bench.settle();
         bench.pass(DnsNameController.AGAIN.plusSeconds(1));
         assertThat(last().number()).isGreaterThan(second);
-        assertThat(bench.resources().list(Type.EVENT)).hasSize(1);
+        assertThat(bench.resources().list(CoreKinds.EVENT)).hasSize(1);
         confirmUpdate();
         bench.pass(DnsNameController.AGAIN.multipliedBy(2));
         assertThat(bench.started).hasSize(3);

@@ -2,14 +2,14 @@ package dev.covey.master.cluster.addresses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.EventSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.StableAddress;
-import dev.covey.model.Type;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.StableAddress;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
@@ -23,7 +23,7 @@ class VirtualIpControllerTest {
     private final EngineFixture bench = new EngineFixture(new VirtualIpController("m1"));
 
     private void wanted(Optional<VirtualIp> ip) {
-        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withVirtualIp(ip)));
+        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withVirtualIp(ip)));
         bench.settle();
     }
 
@@ -87,7 +87,7 @@ class VirtualIpControllerTest {
             assertThat(row().problem()).isEqualTo("It is taken.");
             bench.pass(VirtualIpController.AGAIN.plusSeconds(1));
         }
-        assertThat(bench.resources().list(Type.EVENT).stream()
+        assertThat(bench.resources().list(CoreKinds.EVENT).stream()
                         .map(Resource::spec)
                         .map(EventSpec::text))
                 .containsExactly("The active master does not hold 10.0.0.50. It is taken.");

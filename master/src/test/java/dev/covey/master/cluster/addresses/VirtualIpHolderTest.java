@@ -2,9 +2,9 @@ package dev.covey.master.cluster.addresses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.StableAddress;
-import dev.covey.model.Type;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.control.ControllerEngine;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.task.TaskRunner;
@@ -57,7 +57,8 @@ class VirtualIpHolderTest {
 
     private CompletionStage<String> held() {
         bench.seed.cluster("c");
-        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withVirtualIp(Optional.of(IP))));
+        bench.seed.change(
+                CoreKinds.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withVirtualIp(Optional.of(IP))));
         bench.settle();
         EngineFixture.Started started = bench.started.getLast();
         return new VirtualIpHolder(host, bench.store, Clock.system())
@@ -77,7 +78,7 @@ class VirtualIpHolderTest {
         for (String step : new String[] {"check", "hold PT3S", "announce", "hold PT3S"}) {
             assertThat(done.take()).isEqualTo(step);
         }
-        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE));
+        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE));
         assertThat(end.toCompletableFuture().join()).isEqualTo("given up");
         assertThat(done).endsWith("release");
     }

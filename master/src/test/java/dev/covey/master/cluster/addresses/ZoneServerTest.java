@@ -4,25 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.covey.master.guests.groups.ObservedBalancer;
-import dev.covey.model.BackendPolicy;
-import dev.covey.model.ClientPolicy;
-import dev.covey.model.DnsZone;
-import dev.covey.model.ElasticClusterSpec;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.LoadBalancerSpec;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ReportedState;
-import dev.covey.model.ScalingPolicy;
-import dev.covey.model.StableAddress;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.BackendPolicy;
+import dev.covey.model.elastic.ClientPolicy;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.net.DnsZone;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -87,12 +86,12 @@ class ZoneServerTest {
 
     private void node(String id, String address, NodeStatus.State state, NodeRole... roles) {
         seed.node(id, roles);
-        seed.change(Type.NODE, id, spec -> spec.withLinks(List.of(new NodeLink(0, address, 0))));
-        seed.status(Kind.NODE, id, new NodeStatus(state, Instant.EPOCH, "", "1.0", List.of()));
+        seed.change(CoreKinds.NODE, id, spec -> spec.withLinks(List.of(new NodeLink(0, address, 0))));
+        seed.status(CoreKinds.NODE, id, new NodeStatus(state, Instant.EPOCH, "", "1.0", List.of()));
     }
 
     private void zone(Optional<DnsZone> zone) {
-        seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withDnsZone(zone)));
+        seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withDnsZone(zone)));
         server.reconcile();
     }
 

@@ -3,7 +3,7 @@ package dev.covey.master.cluster.administrators;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.elastic.ElasticFixture;
+import dev.covey.master.elastic.control.ElasticFixture;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.ForwardingPolicy;
@@ -14,18 +14,18 @@ import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.EventReader;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.AccessRole;
-import dev.covey.model.ElasticClusterSpec;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.PublishedPort;
-import dev.covey.model.TokenScope;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.TokenScope;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.io.IOException;
@@ -253,7 +253,10 @@ final class RolesTest {
         root.post(USERS, "{\"name\":\"old\"}");
         new ResourceSeeder(fixture.store)
                 .create("box", member())
-                .status(Kind.INSTANCE, "box", new InstanceStatus(InstanceStatus.State.RUNNING, ApiFixture.NODE, ""));
+                .status(
+                        GuestKinds.INSTANCE,
+                        "box",
+                        new InstanceStatus(InstanceStatus.State.RUNNING, ApiFixture.NODE, ""));
         TestApiClient updater = token(root, "updater", "'role':'admin','verbs':['update']");
 
         JsonNode items = updater.post(USERS + ":bulk", "{\"action\":\"csv\",\"csv\":\"name,note\\nold,x\\nnew,x\\n\"}")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ final class BackupsApiTest {
         assertThat(root.patch(BACKUPS, BUCKET).status()).isEqualTo(200);
         assertThat(root.patch(BACKUPS, "{\"keep\": 3}").status()).isEqualTo(200);
         var schedule = new Resources(fixture.store.view())
-                .list(Type.OWN_CLUSTER)
+                .list(CoreKinds.OWN_CLUSTER)
                 .getFirst()
                 .spec()
                 .backups()

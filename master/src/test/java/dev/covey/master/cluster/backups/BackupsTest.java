@@ -7,13 +7,14 @@ import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationScheduler;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.NodeRole;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus.State;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus.State;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.control.EngineFixture;
@@ -91,7 +92,7 @@ class BackupsTest {
                 keep,
                 ResourceSeeder.sealed(PASSPHRASE),
                 Optional.empty());
-        bench.seed.change(Type.OWN_CLUSTER, CLUSTER, spec -> spec.with(schedule));
+        bench.seed.change(CoreKinds.OWN_CLUSTER, CLUSTER, spec -> spec.with(schedule));
         bench.settle();
     }
 
@@ -130,7 +131,7 @@ class BackupsTest {
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         BackupArchive archive = BackupArchive.read(file, PASSPHRASE);
         Resources saved = new Resources(new KeySpaceView(archive.state()));
-        assertThat(saved.list(Type.USER)).extracting(user -> user.name()).containsExactly("anna");
+        assertThat(saved.list(VpnKinds.USER)).extracting(user -> user.name()).containsExactly("anna");
         assertThat(archive.keys().authority().clusterId()).isEqualTo(CLUSTER);
         assertThat(archive.toString()).doesNotContain("PRIVATE");
         assertThatThrownBy(() -> BackupArchive.read(file, "another iron")).isInstanceOf(ProblemException.class);
@@ -197,7 +198,7 @@ class BackupsTest {
             perform();
             bench.clock.advance(DAY);
             assertThat(bench.resources()
-                            .require(Type.OPERATION, "o" + i)
+                            .require(CoreKinds.OPERATION, "o" + i)
                             .status()
                             .orElseThrow()
                             .state())

@@ -2,15 +2,16 @@ package dev.covey.master.cluster.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.certificates.acme.PublicCertificate;
+import dev.covey.master.cluster.certificates.acme.PublicCertificateOrders;
 import dev.covey.master.platform.operations.OperationScheduler;
-import dev.covey.model.AcmeSettings;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.AcmeSettings;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.OperationStatus.State;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
@@ -47,12 +48,12 @@ final class CertificateOrderControllerTest {
 
     private void choose(String service) {
         AcmeSettings settings = new AcmeSettings(service, "", bench.clock.instant());
-        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
+        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
         bench.settle();
     }
 
     private List<Resource<OperationSpec, OperationStatus>> orders() {
-        return new Resources(bench.store.view()).list(Type.OPERATION);
+        return new Resources(bench.store.view()).list(CoreKinds.OPERATION);
     }
 
     /** What is ordered and has not ended is over now. */
@@ -60,7 +61,7 @@ final class CertificateOrderControllerTest {
         for (var order : orders()) {
             if (order.status().isEmpty()) {
                 OperationStatus ended = new OperationStatus(state, 1, List.of(), List.of(), "so");
-                bench.seed.status(Kind.OPERATION, order.id(), ended);
+                bench.seed.status(CoreKinds.OPERATION, order.id(), ended);
             }
         }
         bench.settle();

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.certificates.ObservedCertificates.Item;
 import dev.covey.master.cluster.certificates.ObservedCertificates.Use;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -31,7 +31,7 @@ final class CertificatesControllerTest {
     }
 
     private void is(NodeStatus.State state) {
-        bench.seed.status(Kind.NODE, "w1", new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
+        bench.seed.status(CoreKinds.NODE, "w1", new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
         bench.settle();
     }
 

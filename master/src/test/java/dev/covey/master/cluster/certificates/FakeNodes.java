@@ -6,11 +6,10 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
-import dev.covey.model.AccessRole;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
@@ -49,13 +48,13 @@ final class FakeNodes {
             is(name, NodeStatus.State.READY);
             keys.put(name, P256Key.generate());
             String pin = key(name).pin();
-            bench.seed.change(Type.NODE, name, spec -> spec.withKeyPin(pin));
+            bench.seed.change(CoreKinds.NODE, name, spec -> spec.withKeyPin(pin));
         }
         act();
     }
 
     void is(String node, NodeStatus.State state) {
-        bench.seed.status(Kind.NODE, node, new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
+        bench.seed.status(CoreKinds.NODE, node, new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
     }
 
     CommandRunner commands() {
@@ -83,7 +82,7 @@ final class FakeNodes {
         }
         for (String node : keys.keySet()) {
             boolean ready = bench.resources()
-                    .require(Type.NODE, node)
+                    .require(CoreKinds.NODE, node)
                     .status()
                     .filter(s -> s.state() == NodeStatus.State.READY)
                     .isPresent();

@@ -3,17 +3,17 @@ package dev.covey.master.cluster.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.cluster.membership.JobDescriptor;
+import dev.covey.master.cluster.membership.masters.JobDescriptor;
 import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.wiring.StubQuorum;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -79,7 +79,7 @@ final class RotationTest {
     }
 
     private String pin(String node) {
-        return bench.resources().require(Type.NODE, node).spec().keyPin();
+        return bench.resources().require(CoreKinds.NODE, node).spec().keyPin();
     }
 
     @Test
@@ -137,7 +137,7 @@ final class RotationTest {
     @Test
     void cancellingBeforeTheNewAuthorityIssuesChangesNothing() {
         begin(StartRotation.AUTHORITY, Map.of());
-        meanwhile = _ -> bench.seed.change(Type.OPERATION, "o", OperationSpec::asCancelled);
+        meanwhile = _ -> bench.seed.change(CoreKinds.OPERATION, "o", OperationSpec::asCancelled);
         assertThatThrownBy(this::run).hasMessageContaining("cancelled");
         assertThat(trust().isSettled()).isTrue();
         assertThat(trust().issuing().read()).isEqualTo(nodes.founding.certificate());

@@ -3,7 +3,7 @@ package dev.covey.master.cluster.compromise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.DeleteNode;
-import dev.covey.master.cluster.membership.JobDescriptor;
+import dev.covey.master.cluster.membership.masters.JobDescriptor;
 import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
@@ -11,19 +11,20 @@ import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobRegistry;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AcmeSettings;
-import dev.covey.model.BackendPolicy;
-import dev.covey.model.ClientPolicy;
-import dev.covey.model.DomainSpec;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.LoadBalancerSpec;
-import dev.covey.model.NodeRole;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
+import dev.covey.model.cluster.AcmeSettings;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.StoredCertificate;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.elastic.BackendPolicy;
+import dev.covey.model.elastic.ClientPolicy;
+import dev.covey.model.elastic.DomainSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
@@ -76,7 +77,7 @@ final class CompromisedNodeJobTest {
     private void serve(String node, String domain, boolean acme) {
         var issuer = Optional.of(new AcmeSettings("https://ca.example/dir", "", Instant.EPOCH))
                 .filter(_ -> acme);
-        var certificate = new DomainSpec.Certificate("chain", ResourceSeeder.sealed("key"));
+        var certificate = new StoredCertificate("chain", ResourceSeeder.sealed("key"));
         var served = List.of(new LoadBalancerSpec.ServedDomain(domain, 1));
         bench.seed
                 .create(domain, new DomainSpec("shop", "", 0, false, false, issuer, Optional.of(certificate)))
@@ -100,7 +101,7 @@ final class CompromisedNodeJobTest {
     }
 
     private List<Resource<OperationSpec, OperationStatus>> operations(String type) {
-        return bench.resources().stream(Type.OPERATION)
+        return bench.resources().stream(CoreKinds.OPERATION)
                 .filter(each -> each.spec().type().equals(type))
                 .toList();
     }

@@ -16,8 +16,8 @@ import dev.covey.master.wiring.ControlPlane;
 import dev.covey.master.wiring.MasterContext;
 import dev.covey.master.wiring.StepScheduler;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.ClusterTombstone;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterTombstone;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
@@ -132,7 +132,7 @@ final class ClusterDeletionTest {
         Path file = Path.of(root.get(SELF).json().at("/deletion/backup").asString());
         assertThat(new Resources(new KeySpaceView(
                                 BackupArchive.read(file, PASSPHRASE).state()))
-                        .named(Type.USER, "ann"))
+                        .named(VpnKinds.USER, "ann"))
                 .isPresent();
         assertThat(DeletionRecord.finished(fixture.store.view())).isPresent();
         assertThat(DeletionRecord.committed(new KeySpaceView(

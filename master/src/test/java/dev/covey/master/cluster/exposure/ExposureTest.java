@@ -10,13 +10,14 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
+import dev.covey.master.vpn.listeners.SubscriptionAssigner;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.ExposureSettings;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.ExposureSettings;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.AccessTicket;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -323,7 +324,7 @@ final class ExposureTest {
         var settings = new ExposureSettings(
                 List.of("https://W1.example/a", "https://w2.example:8443/a"), 443, List.of(), List.of());
         new ResourceSeeder(fixture.store)
-                .change(Type.OWN_CLUSTER, ApiFixture.CLUSTER, cluster -> cluster.withExposure(settings));
+                .change(CoreKinds.OWN_CLUSTER, ApiFixture.CLUSTER, cluster -> cluster.withExposure(settings));
         Map<String, SubscriptionsItem> items = SubscriptionAssigner.plan(new Resources(fixture.store.view()));
 
         assertThat(Stream.of("w1", "w2", "w3")

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.wire.v1.NodeReply;
@@ -79,7 +79,7 @@ final class FirewallApiTest {
     void aNodeThatFailedToLoadTheRulesBlocksTheConfirmation() {
         new ResourceSeeder(fixture.store)
                 .status(
-                        Kind.NODE,
+                        CoreKinds.NODE,
                         ApiFixture.NODE,
                         new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
         fixture.worker.says =

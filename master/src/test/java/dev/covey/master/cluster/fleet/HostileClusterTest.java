@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.covey.model.ClusterAddresses;
-import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.ClusterAddresses;
+import dev.covey.model.net.HostPort;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.task.TaskRunner;

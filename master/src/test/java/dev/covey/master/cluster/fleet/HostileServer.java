@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.fleet;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

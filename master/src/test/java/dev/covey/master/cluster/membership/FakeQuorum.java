@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.QuorumMember;
@@ -17,11 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A group whose members a test seats. */
-final class FakeQuorum implements QuorumMembership {
-    final Map<String, VotingRole> votingRoles = new TreeMap<>();
-    String leader;
+public final class FakeQuorum implements QuorumMembership {
+    public final Map<String, VotingRole> votingRoles = new TreeMap<>();
+    public String leader;
 
-    FakeQuorum(String leader) {
+    public FakeQuorum(String leader) {
         this.leader = leader;
         votingRoles.put(leader, VotingRole.VOTER);
     }

@@ -3,17 +3,17 @@ package dev.covey.master.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.metrics.NodeLiveness;
-import dev.covey.model.EventSpec;
-import dev.covey.model.HostAlert;
-import dev.covey.model.HostPort;
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.JoinStringStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.NodeStatus.State;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.nodes.HostAlert;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.JoinStringStatus;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.NodeStatus.State;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.PeerSpec;
@@ -75,7 +75,7 @@ class MembershipControllerTest {
     }
 
     private NodeStatus status() {
-        return bench.resources().require(Type.NODE, "w1").status().orElseThrow();
+        return bench.resources().require(CoreKinds.NODE, "w1").status().orElseThrow();
     }
 
     private void beat() {
@@ -89,7 +89,7 @@ class MembershipControllerTest {
     }
 
     private List<String> events() {
-        return bench.resources().list(Type.EVENT).stream()
+        return bench.resources().list(CoreKinds.EVENT).stream()
                 .map(e -> e.spec().reason())
                 .toList();
     }
@@ -127,15 +127,15 @@ class MembershipControllerTest {
                 "j",
                 JoinStringSpec.withoutApproval(
                         Set.of(NodeRole.WORKER), "hash", bench.clock.instant().plus(Duration.ofHours(1)), 2, ""));
-        bench.seed.status(Kind.JOIN_STRING, "j", JoinStringStatus.of(List.of("w0", "w1")));
+        bench.seed.status(CoreKinds.JOIN_STRING, "j", JoinStringStatus.of(List.of("w0", "w1")));
         bench.pass(AbandonedJoinCleanup.WITHIN.minusSeconds(1));
         assertThat(status().state()).isEqualTo(State.JOINING);
         assertThat(status().why()).contains("10 minutes");
 
         bench.pass(Duration.ofSeconds(15));
-        assertThat(bench.resources().list(Type.NODE)).isEmpty();
-        assertThat(bench.resources().list(Type.INBOUND)).isEmpty();
-        assertThat(bench.resources().require(Type.JOIN_STRING, "j").status())
+        assertThat(bench.resources().list(CoreKinds.NODE)).isEmpty();
+        assertThat(bench.resources().list(VpnKinds.INBOUND)).isEmpty();
+        assertThat(bench.resources().require(CoreKinds.JOIN_STRING, "j").status())
                 .contains(JoinStringStatus.of(List.of("w0")));
         assertThat(events()).containsExactly("node_abandoned");
     }
@@ -147,7 +147,7 @@ class MembershipControllerTest {
         wake();
         bench.pass(Duration.ofHours(1));
 
-        assertThat(bench.resources().list(Type.NODE)).hasSize(2);
+        assertThat(bench.resources().list(CoreKinds.NODE)).hasSize(2);
         assertThat(status().state()).isEqualTo(State.LOST);
     }
 
@@ -254,7 +254,7 @@ class MembershipControllerTest {
         bench.seed.node("w1", NodeRole.WORKER);
         wake();
 
-        EventSpec event = bench.resources().list(Type.EVENT).getFirst().spec();
+        EventSpec event = bench.resources().list(CoreKinds.EVENT).getFirst().spec();
         assertThat(event.subject()).isEqualTo("node/w1");
         assertThat(event.text()).isEqualTo("Node 'w1' is ready.");
     }
@@ -321,7 +321,7 @@ class MembershipControllerTest {
     void theNodeTimeoutIsASettingOfTheCluster() {
         bench.seed.cluster("c").node("w1", NodeRole.WORKER);
         bench.seed.change(
-                Type.OWN_CLUSTER, "c", spec -> spec.withSettings("", "", Optional.empty(), Optional.of(40_000L)));
+                CoreKinds.OWN_CLUSTER, "c", spec -> spec.withSettings("", "", Optional.empty(), Optional.of(40_000L)));
         wake();
 
         bench.pass(Duration.ofSeconds(39));

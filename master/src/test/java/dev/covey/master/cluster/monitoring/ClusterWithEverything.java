@@ -10,28 +10,30 @@ import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.metrics.TimeSeriesStore;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.HostPort;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.LoadBalancerSpec;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.RemoteCluster;
-import dev.covey.model.RepositorySchedule;
-import dev.covey.model.RepositorySpec;
-import dev.covey.model.RouteStatus;
-import dev.covey.model.Type;
-import dev.covey.model.UserStatus;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.LinkedClusterSpec;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.RemoteCluster;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.RepositorySchedule;
+import dev.covey.model.guests.storage.RepositorySpec;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.RouteStatus;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -68,16 +70,16 @@ final class ClusterWithEverything {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        seed.status(Kind.CLUSTER, ApiFixture.CLUSTER, new ClusterStatus(ClusterStatus.State.ACTIVE, "", List.of()))
-                .status(Kind.NODE, NODE, new NodeStatus(NodeStatus.State.READY, now, "", "1", List.of()))
+        seed.status(CoreKinds.CLUSTER, ApiFixture.CLUSTER, new ClusterStatus(ClusterStatus.State.ACTIVE, "", List.of()))
+                .status(CoreKinds.NODE, NODE, new NodeStatus(NodeStatus.State.READY, now, "", "1", List.of()))
                 .node("edge", NodeRole.WORKER)
-                .status(Kind.NODE, "edge", new NodeStatus(NodeStatus.State.LOST, now, "", "1", List.of()))
+                .status(CoreKinds.NODE, "edge", new NodeStatus(NodeStatus.State.LOST, now, "", "1", List.of()))
                 .create("oslo", new LinkedClusterSpec(remote))
                 .create(
                         "save",
                         new OperationSpec(BackupSchedule.OPERATION, "", "anna", Map.of(), 1, false, Optional.empty()))
                 .status(
-                        Kind.OPERATION,
+                        CoreKinds.OPERATION,
                         "save",
                         new OperationStatus(OperationStatus.State.SUCCEEDED, 1, List.of(), List.of(), ""));
         put(StoreCapacity.ROW, new StoreCapacity("master-1", 1L << 30));
@@ -87,11 +89,11 @@ final class ClusterWithEverything {
 
     private void vpn() {
         seed.route("europe")
-                .status(Kind.ROUTE, "europe", new RouteStatus(1, 1))
+                .status(VpnKinds.ROUTE, "europe", new RouteStatus(1, 1))
                 .inbound("entry", NODE, "europe")
                 .user("alice", 1)
                 .user("bob", 2)
-                .status(Kind.USER, "bob", new UserStatus(UserStatus.State.EXPIRED, now));
+                .status(VpnKinds.USER, "bob", new UserStatus(UserStatus.State.EXPIRED, now));
         create(SELF + "/split-lists", "{'name': 'home', 'domains': ['example.org']}");
     }
 
@@ -99,18 +101,18 @@ final class ClusterWithEverything {
         seed.create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true))
                 .create("small", new FlavorSpec(1000, 1L << 30, 0));
         String instance = create(SELF + "/instances", "{'name': 'db', 'image': 'web', 'flavor': 'small'}");
-        seed.status(Kind.INSTANCE, instance, new InstanceStatus(InstanceStatus.State.FAILED, NODE, ""));
+        seed.status(GuestKinds.INSTANCE, instance, new InstanceStatus(InstanceStatus.State.FAILED, NODE, ""));
         String volume = create(SELF + "/volumes", "{'name': 'data', 'bytes': 8388608}");
         var replication = Optional.of(new VolumeSpec.Replication("edge", 15));
         var location = new VolumeStatus.Location(NODE, "copy", true, false, "", 0, 0, 1);
         var replica = Optional.of(new VolumeStatus.Replica("edge", Optional.of(now)));
         seed.change(
-                        Type.VOLUME,
+                        GuestKinds.VOLUME,
                         volume,
                         old -> new VolumeSpec(
                                 old.bytes(), old.pool(), old.origin(), "", true, replication, List.of(), "", false))
                 .status(
-                        Kind.VOLUME,
+                        GuestKinds.VOLUME,
                         volume,
                         new VolumeStatus(
                                 VolumeStatus.State.READY,
@@ -128,8 +130,8 @@ final class ClusterWithEverything {
 
     private void elastic() {
         create("/v1/clusters", "{'name': 'shop', 'image': 'web', 'flavor': 'small', 'port': 80}");
-        var shop = new Resources(fixture.store.view()).find(Type.CLUSTER, "shop");
-        var listener = shop.spec().elastic().orElseThrow().listener();
+        var shop = new Resources(fixture.store.view()).find(CoreKinds.CLUSTER, "shop");
+        var listener = ElasticSpec.of(shop.spec()).orElseThrow().listener();
         seed.create("balancer", new LoadBalancerSpec(shop.id(), NODE, listener, List.of(), List.of(), ""));
         fixture.telemetry.series().add(shop.id(), TimeSeriesStore.SavedStep.MINUTE, now, Map.of("load", 0.5));
     }

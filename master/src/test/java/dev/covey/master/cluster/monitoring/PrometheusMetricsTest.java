@@ -4,9 +4,9 @@ import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.covey.model.Kind;
-import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.process.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ final class PrometheusMetricsTest {
                 .contains("covey_vpn_users{state=\"active\"} 1.0", "covey_vpn_users{state=\"expired\"} 1.0")
                 .doesNotContain("alice", "made-up");
         cluster.seed.status(
-                Kind.USER, "alice", new UserStatus(UserStatus.State.EXPIRED, cluster.fixture.time.instant()));
+                VpnKinds.USER, "alice", new UserStatus(UserStatus.State.EXPIRED, cluster.fixture.time.instant()));
         assertThat(scrape())
                 .contains("covey_vpn_users{state=\"active\"} 0.0", "covey_vpn_users{state=\"expired\"} 2.0");
     }

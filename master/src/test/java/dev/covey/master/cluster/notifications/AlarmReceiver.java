@@ -3,7 +3,7 @@ package dev.covey.master.cluster.notifications;
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -38,7 +38,7 @@ public final class AlarmReceiver {
             var engine = new EngineFixture(NotificationController.webhook());
             engine.seed.create("c", cluster.spec());
             engine.settle().pass(Duration.ofSeconds(1));
-            for (var event : new Resources(events).list(Type.EVENT)) {
+            for (var event : new Resources(events).list(CoreKinds.EVENT)) {
                 var meta = ResourceMeta.first(event.id(), event.id(), engine.time.now());
                 engine.seed.commit(new TransactionBuilder(engine.store.view()).create(meta, event.spec()));
             }

@@ -2,13 +2,13 @@ package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
@@ -51,7 +51,7 @@ class AlarmsControllerTest {
     }
 
     private List<String> eventLines() {
-        return bench.resources().list(Type.EVENT).stream()
+        return bench.resources().list(CoreKinds.EVENT).stream()
                 .map(Resource<EventSpec, NoStatus>::spec)
                 .filter(event -> event.reason().equals("mail_failed"))
                 .map(EventSpec::text)

@@ -2,12 +2,12 @@ package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.AuditSpec;
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
-import dev.covey.model.WebhookSettings;
+import dev.covey.model.cluster.AuditSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
@@ -21,7 +21,7 @@ class AuditWebhookTest {
     private void setUp(boolean audit) {
         var settings =
                 new WebhookSettings("example.org", new SealedSecret("x"), Severity.ALARM, audit, Optional.empty());
-        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(settings)));
+        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(settings)));
         bench.settle();
     }
 

@@ -3,13 +3,13 @@ package dev.covey.master.cluster.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.MailSettings;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.MailSettings;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.memory.MemoryStore;
@@ -44,8 +44,10 @@ final class EmailSenderTest {
                 Optional.of(ResourceSeeder.sealed("correct horse")),
                 "covey@example.org",
                 List.of("ops@example.org"));
-        new ResourceSeeder(store).cluster("c").change(Type.OWN_CLUSTER, "c", spec -> spec.with(Optional.of(settings)));
-        return new Resources(store.view()).require(Type.OWN_CLUSTER, "c");
+        new ResourceSeeder(store)
+                .cluster("c")
+                .change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.with(Optional.of(settings)));
+        return new Resources(store.view()).require(CoreKinds.OWN_CLUSTER, "c");
     }
 
     private String send(Duration bound) throws InterruptedException {

@@ -3,9 +3,9 @@ package dev.covey.master.cluster.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.covey.model.MailSettings;
-import dev.covey.model.MailSettings.Security;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.MailSettings;
+import dev.covey.model.cluster.MailSettings.Security;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Instant;
 import java.util.List;

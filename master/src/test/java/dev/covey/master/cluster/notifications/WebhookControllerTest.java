@@ -2,13 +2,13 @@ package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
-import dev.covey.model.WebhookSettings;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
@@ -32,7 +32,7 @@ class WebhookControllerTest {
 
     private void isSetUp() {
         bench.seed.cluster("c");
-        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(SETTINGS)));
+        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(SETTINGS)));
         bench.settle();
     }
 
@@ -93,7 +93,7 @@ class WebhookControllerTest {
         taken();
         bench.pass(Duration.ofHours(1));
         assertThat(texts()).containsOnly("node x is lost").hasSize(3);
-        assertThat(bench.resources().list(Type.EVENT))
+        assertThat(bench.resources().list(CoreKinds.EVENT))
                 .filteredOn(e -> e.spec().reason().equals("webhook_failed"))
                 .hasSize(1);
     }

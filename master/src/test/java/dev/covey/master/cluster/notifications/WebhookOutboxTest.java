@@ -2,11 +2,11 @@ package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
-import dev.covey.model.WebhookSettings;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.io.IOException;
@@ -37,11 +37,11 @@ final class WebhookOutboxTest {
         assertThat(bench.started)
                 .extracting(each -> each.effect().id())
                 .containsExactly("webhook 00500", "webhook 00500");
-        assertThat(bench.resources().list(Type.EVENT))
+        assertThat(bench.resources().list(CoreKinds.EVENT))
                 .extracting(each -> each.spec().reason())
                 .containsExactly("user_events_dropped");
 
-        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.empty()));
+        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.empty()));
         bench.started.getLast().end().completeExceptionally(new IOException("refused"));
         assertThat(bench.settle().store.view().list(WebhookOutbox.PREFIX)).isEmpty();
     }

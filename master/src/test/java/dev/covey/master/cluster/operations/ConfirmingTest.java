@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,10 @@ final class ConfirmingTest {
     void worker() {
         new ResourceSeeder(fixture.store)
                 .node("w1", NodeRole.WORKER)
-                .status(Kind.NODE, "w1", new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "0.1.0", List.of()));
+                .status(
+                        CoreKinds.NODE,
+                        "w1",
+                        new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "0.1.0", List.of()));
     }
 
     @AfterEach

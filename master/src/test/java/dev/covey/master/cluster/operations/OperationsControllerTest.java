@@ -6,13 +6,13 @@ import dev.covey.master.cluster.notifications.MailEffect;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.ConfirmationCode;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ConfirmationCode;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.OperationStatus.State;
 import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -44,7 +44,7 @@ class OperationsControllerTest {
 
     private void change(int attempt, boolean cancelled) {
         bench.seed.change(
-                Type.OPERATION,
+                CoreKinds.OPERATION,
                 "o",
                 s -> new OperationSpec(
                         s.type(), s.subject(), s.actor(), s.parameters(), attempt, cancelled, s.confirmation()));
@@ -52,7 +52,7 @@ class OperationsControllerTest {
     }
 
     private OperationStatus status() {
-        return bench.resources().require(Type.OPERATION, "o").status().orElseThrow();
+        return bench.resources().require(CoreKinds.OPERATION, "o").status().orElseThrow();
     }
 
     private List<State> stages() {
@@ -144,7 +144,7 @@ class OperationsControllerTest {
         bench.settle();
         bench.newTerm();
         OperationStatus other =
-                bench.resources().require(Type.OPERATION, "p").status().orElseThrow();
+                bench.resources().require(CoreKinds.OPERATION, "p").status().orElseThrow();
         assertThat(other.state()).isEqualTo(State.FAILED);
         assertThat(other.log().getLast()).contains("active master changed");
         assertThat(bench.started).hasSize(4);
@@ -161,7 +161,7 @@ class OperationsControllerTest {
         bench.settle();
         assertThat(status().state()).isEqualTo(State.SUCCEEDED);
 
-        bench.seed.delete(Type.OPERATION, "o");
+        bench.seed.delete(CoreKinds.OPERATION, "o");
         start("single");
         doubt();
         assertThat(status().state()).isEqualTo(State.FAILED);
@@ -191,7 +191,9 @@ class OperationsControllerTest {
 
     private void tried(boolean right) {
         bench.seed.change(
-                Type.OPERATION, "o", s -> s.with(s.confirmation().orElseThrow().tried(right)));
+                CoreKinds.OPERATION,
+                "o",
+                s -> s.with(s.confirmation().orElseThrow().tried(right)));
         bench.settle();
     }
 
@@ -213,7 +215,7 @@ class OperationsControllerTest {
         assertThat(status().state()).isEqualTo(State.CANCELLED);
         assertThat(status().result()).contains("not entered in time");
 
-        bench.seed.delete(Type.OPERATION, "o");
+        bench.seed.delete(CoreKinds.OPERATION, "o");
         startWithCode();
         for (int i = 0; i < ConfirmationCode.TRIES; i++) {
             tried(false);

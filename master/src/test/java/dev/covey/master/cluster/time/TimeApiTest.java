@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
@@ -69,19 +70,20 @@ final class TimeApiTest {
 
         post("/v1/session", "{\"name\":\"anna\",\"password\":\"%s\"}".formatted(ApiFixture.PASSWORD));
         Duration sessionLeft = Duration.between(
-                right.plus(YEAR), stored().list(Type.SESSION).getFirst().spec().expiresAt());
+                right.plus(YEAR),
+                stored().list(CoreKinds.SESSION).getFirst().spec().expiresAt());
         String note = right.plus(YEAR).toString();
         for (int i = 0; i < 120; i++) {
             post(SELF + "/users", "{\"name\":\"u%d\",\"note\":\"%s\"}".formatted(i, note));
         }
-        String newest = stored().list(Type.EVENT).getLast().key().specRow();
+        String newest = stored().list(CoreKinds.EVENT).getLast().key().specRow();
         new ResourceSeeder(fixture.store)
                 .commit(new TransactionBuilder(fixture.store.view())
                         .put(
                                 "e/alarms",
                                 Json.bytes(
                                         Json.object().put("delivered", newest).put("notBefore", note))));
-        int audited = stored().list(Type.AUDIT).size();
+        int audited = stored().list(CoreKinds.AUDIT).size();
 
         fixture.time.step(YEAR.negated());
         fixture.time.advance(Duration.ofMinutes(1));
@@ -96,23 +98,25 @@ final class TimeApiTest {
 
         assertThat(ci.get(SELF + "/time").status()).isEqualTo(200);
         assertThat(ClusterTime.read(fixture.store.view())).contains(now);
-        assertThat(stored().find(Type.USER, "ann").spec().settings().expiresAt())
+        assertThat(stored().find(VpnKinds.USER, "ann").spec().settings().expiresAt())
                 .contains(expiry);
-        assertThat(stored().find(Type.USER, "u7").spec().settings().note()).isEqualTo(note);
-        assertThat(stored().list(Type.SESSION).getFirst().spec().expiresAt()).isEqualTo(right.plus(sessionLeft));
-        assertThat(stored().list(Type.AUDIT)).hasSize(audited + 1);
-        assertThat(stored().list(Type.AUDIT).getLast().spec().action()).isEqualTo("cluster.set-time");
-        for (var type : List.of(Type.AUDIT, Type.EVENT, Type.USER)) {
+        assertThat(stored().find(VpnKinds.USER, "u7").spec().settings().note()).isEqualTo(note);
+        assertThat(stored().list(CoreKinds.SESSION).getFirst().spec().expiresAt())
+                .isEqualTo(right.plus(sessionLeft));
+        assertThat(stored().list(CoreKinds.AUDIT)).hasSize(audited + 1);
+        assertThat(stored().list(CoreKinds.AUDIT).getLast().spec().action()).isEqualTo("cluster.set-time");
+        for (var type : List.of(CoreKinds.AUDIT, CoreKinds.EVENT, VpnKinds.USER)) {
             assertThat(stored().list(type))
                     .allMatch(each -> !each.meta().createdAt().isAfter(now));
         }
         JsonNode cursor =
                 Json.readTree(fixture.store.view().get("e/alarms").orElseThrow().value());
-        assertThat(stored().list(Type.EVENT).stream().map(event -> event.key().specRow()))
+        assertThat(stored().list(CoreKinds.EVENT).stream()
+                        .map(event -> event.key().specRow()))
                 .as("the cursor still names the old event, and the new one follows it")
                 .containsExactly(
                         cursor.path("delivered").asString(),
-                        stored().list(Type.EVENT).getLast().key().specRow());
+                        stored().list(CoreKinds.EVENT).getLast().key().specRow());
         assertThat(Instant.parse(cursor.path("notBefore").asString())).isBefore(now);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.cluster.membership.VersionSkewPolicy;
+import dev.covey.master.cluster.membership.join.VersionSkewPolicy;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.EndpointDoc;
@@ -15,11 +15,11 @@ import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -57,7 +57,8 @@ final class UpgradeApiTest {
     }
 
     private void runs(String node, String version) {
-        seed.status(Kind.NODE, node, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", version, List.of()));
+        seed.status(
+                CoreKinds.NODE, node, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", version, List.of()));
         seed.commit(new TransactionBuilder(fixture.store.view())
                 .put(ObservedNode.row(node), Json.bytes(new ObservedNode(version, List.of(), Optional.empty()))));
     }

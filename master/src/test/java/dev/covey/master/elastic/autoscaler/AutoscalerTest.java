@@ -2,7 +2,7 @@ package dev.covey.master.elastic.autoscaler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.ScalingPolicy;
+import dev.covey.model.elastic.ScalingPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

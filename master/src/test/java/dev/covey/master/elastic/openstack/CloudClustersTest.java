@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.LaunchSettings;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -141,7 +142,7 @@ final class CloudClustersTest {
     }
 
     private LaunchSettings.CpuReporting cpuReporting() {
-        var shop = new Resources(fixture.store.view()).find(Type.CLUSTER, "shop");
-        return shop.spec().elastic().orElseThrow().member().setting().cpuReporting();
+        var shop = new Resources(fixture.store.view()).find(CoreKinds.CLUSTER, "shop");
+        return ElasticSpec.of(shop.spec()).orElseThrow().member().setting().cpuReporting();
     }
 }

@@ -2,34 +2,35 @@ package dev.covey.master.elastic.openstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.elastic.ElasticController;
-import dev.covey.master.elastic.ElasticMetrics;
-import dev.covey.master.elastic.InstanceLoadSource;
+import dev.covey.master.elastic.control.ElasticController;
+import dev.covey.master.elastic.control.ElasticMetrics;
+import dev.covey.master.elastic.control.InstanceLoadSource;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.groups.ObservedStack.Server;
-import dev.covey.master.guests.instances.InstancesController;
+import dev.covey.master.guests.instances.status.InstancesController;
 import dev.covey.master.guests.migration.MigrationArbiter;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NoHeartbeats;
-import dev.covey.model.BackendPolicy;
-import dev.covey.model.ClientPolicy;
-import dev.covey.model.CloudServerSpec;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.ElasticClusterSpec;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.ElasticSpec.ListenerSpec;
-import dev.covey.model.ElasticSpec.Rollout;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.ScalingPolicy;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.BackendPolicy;
+import dev.covey.model.elastic.ClientPolicy;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ElasticSpec.ListenerSpec;
+import dev.covey.model.elastic.ElasticSpec.Rollout;
+import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.guests.CloudServerSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -87,7 +88,7 @@ class StackControllerTest {
     }
 
     private void change(int version, int size, String image) {
-        var cluster = bench.resources().require(Type.CLUSTER, SHOP);
+        var cluster = bench.resources().require(CoreKinds.CLUSTER, SHOP);
         ClusterSpec next = new ElasticClusterSpec(spec(version, size, image));
         bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, next));
     }
@@ -116,9 +117,9 @@ class StackControllerTest {
     }
 
     private String poll(String cluster) {
-        List<Resource<InstanceSpec, InstanceStatus>> wanted = bench.resources().list(Type.INSTANCE);
+        List<Resource<InstanceSpec, InstanceStatus>> wanted = bench.resources().list(GuestKinds.INSTANCE);
         servers.keySet().retainAll(wanted.stream().map(Resource::id).toList());
-        if (bench.resources().get(Type.CLUSTER, cluster).isEmpty() && servers.isEmpty()) {
+        if (bench.resources().get(CoreKinds.CLUSTER, cluster).isEmpty() && servers.isEmpty()) {
             return StackEffect.GONE;
         }
         wanted.forEach(i -> servers.merge(i.id(), BORN, (_, _) -> grown(i.spec().image())));
@@ -145,7 +146,7 @@ class StackControllerTest {
     }
 
     private List<String> images() {
-        return bench.resources().list(Type.INSTANCE).stream()
+        return bench.resources().list(GuestKinds.INSTANCE).stream()
                 .map(i -> i.spec().image())
                 .toList();
     }
@@ -167,8 +168,8 @@ class StackControllerTest {
     @Test
     void theClusterScalesByConnections() {
         running();
-        var cluster = bench.resources().require(Type.CLUSTER, SHOP);
-        ElasticSpec was = cluster.spec().elastic().orElseThrow();
+        var cluster = bench.resources().require(CoreKinds.CLUSTER, SHOP);
+        ElasticSpec was = ElasticSpec.of(cluster.spec()).orElseThrow();
         ScalingPolicy policy = ScalingPolicy.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
         ElasticSpec next = new ElasticSpec(was.member(), 1, policy, was.listener(), was.rollout());
         bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
@@ -205,7 +206,7 @@ class StackControllerTest {
     @Test
     void aDeletedClustersStackIsTrackedAcrossMastersUntilItIsGone() {
         running();
-        var cluster = bench.resources().require(Type.CLUSTER, SHOP);
+        var cluster = bench.resources().require(CoreKinds.CLUSTER, SHOP);
         bench.seed.commit(new TransactionBuilder(bench.store.view()).delete(cluster));
         mute = true;
         pass(Duration.ofMinutes(1));

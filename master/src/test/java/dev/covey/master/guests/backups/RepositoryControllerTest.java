@@ -3,16 +3,15 @@ package dev.covey.master.guests.backups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.operations.OperationScheduler;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.PlannedAbsence;
-import dev.covey.model.RepositorySchedule;
-import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.PlannedAbsence;
+import dev.covey.model.guests.storage.RepositorySchedule;
+import dev.covey.model.guests.storage.RepositorySpec;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
@@ -51,7 +50,7 @@ final class RepositoryControllerTest {
                 OperationSpec spec = operation.get().spec();
                 started.add(hour + " " + spec.type());
                 engine.seed.status(
-                        Kind.OPERATION,
+                        CoreKinds.OPERATION,
                         operation.get().id(),
                         new OperationStatus(outcome, spec.attempt(), List.of(), List.of(), ""));
                 engine.settle();
@@ -64,7 +63,7 @@ final class RepositoryControllerTest {
     }
 
     private Optional<Resource<OperationSpec, OperationStatus>> unfinished() {
-        var all = engine.resources().list(Type.OPERATION).stream()
+        var all = engine.resources().list(CoreKinds.OPERATION).stream()
                 .filter(operation -> operation.status().isEmpty())
                 .toList();
         assertThat(all).as("restic checks a repository only while it is alone").hasSizeLessThan(2);
@@ -88,11 +87,11 @@ final class RepositoryControllerTest {
                 "1",
                 List.of(),
                 Optional.of(PlannedAbsence.AGENT_RESTART));
-        engine.seed.node("w", NodeRole.WORKER).status(Kind.NODE, "w", restarting);
+        engine.seed.node("w", NodeRole.WORKER).status(CoreKinds.NODE, "w", restarting);
         schedule(24, 0);
         assertThat(unfinished()).isEmpty();
 
-        engine.seed.status(Kind.NODE, "w", ready);
+        engine.seed.status(CoreKinds.NODE, "w", ready);
         engine.settle();
 
         assertThat(unfinished()).isPresent();

@@ -2,13 +2,12 @@ package dev.covey.master.guests.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.control.EngineFixture;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +30,7 @@ final class FailureHistoryControllerTest {
                         InstanceSpec.Placement.NONE,
                         InstanceClass.KEEP,
                         LaunchSettings.NONE));
-        bench.seed.status(Kind.INSTANCE, id, new InstanceStatus(InstanceStatus.State.FAILED, "w", "Code 1."));
+        bench.seed.status(GuestKinds.INSTANCE, id, new InstanceStatus(InstanceStatus.State.FAILED, "w", "Code 1."));
     }
 
     private List<InstanceFailure> failures() {
@@ -42,7 +41,7 @@ final class FailureHistoryControllerTest {
     void aFailureOutlivesItsInstanceByADay() {
         crash("a");
         bench.pass(Duration.ofSeconds(1));
-        bench.seed.delete(Type.INSTANCE, "a");
+        bench.seed.delete(GuestKinds.INSTANCE, "a");
         bench.pass(Duration.ofHours(23));
         assertThat(failures()).extracting(InstanceFailure::reason).containsExactly("Code 1.");
         bench.pass(Duration.ofHours(2));

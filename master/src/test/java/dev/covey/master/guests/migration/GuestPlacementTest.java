@@ -10,23 +10,23 @@ import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
-import dev.covey.model.AccessRole;
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceOptions;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
-import dev.covey.model.PoolSpec;
 import dev.covey.model.ReportedState;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class GuestPlacementTest extends PlacementFixture {
 
     private void advance(InstanceMigration.Phase phase) {
-        if (resources().get(Type.OPERATION, "operation").isEmpty()) {
+        if (resources().get(CoreKinds.OPERATION, "operation").isEmpty()) {
             engine.seed.create("operation", OperationSpec.of(MigrationJob.TYPE, "vm", "anna", Map.of()));
         }
         var context = new CommandContext(
@@ -69,7 +69,7 @@ final class GuestPlacementTest extends PlacementFixture {
 
     private void assertOwner(String node, String copy) {
         assertThat(resources()
-                        .require(Type.INSTANCE, "vm")
+                        .require(GuestKinds.INSTANCE, "vm")
                         .status()
                         .orElseThrow()
                         .node())
@@ -85,8 +85,8 @@ final class GuestPlacementTest extends PlacementFixture {
 
     private void assertRefused(ObservedNode.Machines target, String reason) {
         offer("b", target);
-        assertThatThrownBy(() ->
-                        new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target("b"))
+        assertThatThrownBy(() -> new MigrationChecks(resources(), resources().require(GuestKinds.WORKER_INSTANCE, "vm"))
+                        .target("b"))
                 .hasMessageContaining(reason);
     }
 
@@ -105,7 +105,7 @@ final class GuestPlacementTest extends PlacementFixture {
                 new ObservedNode.Machines("tcg", "8.2", "x86-64-v3", true, List.of("vmbr0")),
                 "accelerator tcg instead of kvm");
         offer("c", new ObservedNode.Machines("kvm", "10.0", "x86-64-v4", true, List.of("vmbr0")));
-        assertThat(new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target(""))
+        assertThat(new MigrationChecks(resources(), resources().require(GuestKinds.WORKER_INSTANCE, "vm")).target(""))
                 .isEqualTo("c");
     }
 
@@ -141,7 +141,7 @@ final class GuestPlacementTest extends PlacementFixture {
     void aPinEndsOnTheWorkerThatHasTheGuest(String end, String owner) {
         createGuest("", Optional.empty());
         engine.seed.change(
-                Type.WORKER_INSTANCE,
+                GuestKinds.WORKER_INSTANCE,
                 "vm",
                 spec -> spec.with(new InstanceSpec.Placement(
                         "a", "", spec.placement().apart(), spec.placement().together(), "")));
@@ -153,7 +153,7 @@ final class GuestPlacementTest extends PlacementFixture {
             default -> lose("b");
         }
 
-        var guest = resources().require(Type.WORKER_INSTANCE, "vm");
+        var guest = resources().require(GuestKinds.WORKER_INSTANCE, "vm");
         assertThat(guest.status().orElseThrow().node()).isEqualTo(owner);
         assertThat(guest.spec().placement().node()).isEqualTo(owner);
     }
@@ -177,7 +177,7 @@ final class GuestPlacementTest extends PlacementFixture {
         createGuest("", Optional.empty());
         advance(InstanceMigration.Phase.COPYING);
         engine.seed.status(
-                Kind.OPERATION,
+                CoreKinds.OPERATION,
                 "operation",
                 new OperationStatus(OperationStatus.State.FAILED, 1, List.of(), List.of(), ""));
         engine.pass(Duration.ofSeconds(2));
@@ -195,7 +195,7 @@ final class GuestPlacementTest extends PlacementFixture {
         lose("a");
         assertOwner("a", "root-0");
         assertThat(resources()
-                        .require(Type.INSTANCE, "vm")
+                        .require(GuestKinds.INSTANCE, "vm")
                         .status()
                         .orElseThrow()
                         .why())
@@ -217,7 +217,7 @@ final class GuestPlacementTest extends PlacementFixture {
         assertThat(root.replicaNode()).contains("a");
         assertThat(root.resource().status().flatMap(VolumeStatus::failover).map(VolumeStatus.Failover::dataFrom))
                 .contains(replicated);
-        assertThat(resources().list(Type.VOLUME))
+        assertThat(resources().list(GuestKinds.VOLUME))
                 .extracting(volume -> volume.spec().origin())
                 .contains(new VolumeSpec.Origin("a", "", "root-0"));
     }
@@ -236,7 +236,7 @@ final class GuestPlacementTest extends PlacementFixture {
                 .create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true))
                 .create("small", new FlavorSpec(1000, GIBIBYTE, 0))
                 .change(
-                        Type.WORKER_INSTANCE,
+                        GuestKinds.WORKER_INSTANCE,
                         "vm",
                         old -> new WorkerInstanceSpec(
                                 machine ? "" : "web",
@@ -251,7 +251,7 @@ final class GuestPlacementTest extends PlacementFixture {
                                 LaunchSettings.NONE,
                                 machine ? old.options() : InstanceOptions.DEFAULT));
         assertThat(InstanceWorkload.of(
-                        resources().require(Type.WORKER_INSTANCE, "vm").spec()))
+                        resources().require(GuestKinds.WORKER_INSTANCE, "vm").spec()))
                 .isEqualTo(kind);
     }
 
@@ -261,9 +261,9 @@ final class GuestPlacementTest extends PlacementFixture {
         createAs(kind);
         drain("a");
         engine.pass(Duration.ofMinutes(2));
-        boolean migrates = !resources().list(Type.OPERATION).isEmpty();
+        boolean migrates = !resources().list(CoreKinds.OPERATION).isEmpty();
         boolean stays = resources()
-                .require(Type.INSTANCE, "vm")
+                .require(GuestKinds.INSTANCE, "vm")
                 .status()
                 .orElseThrow()
                 .node()
@@ -279,11 +279,11 @@ final class GuestPlacementTest extends PlacementFixture {
         List<Integer> attempts = new ArrayList<>();
         for (int seconds = 1; seconds <= 600; seconds++) {
             engine.pass(Duration.ofSeconds(1));
-            resources().list(Type.OPERATION).stream()
+            resources().list(CoreKinds.OPERATION).stream()
                     .filter(operation -> operation.status().isEmpty())
-                    .forEach(operation -> engine.seed.status(Kind.OPERATION, operation.id(), failed));
+                    .forEach(operation -> engine.seed.status(CoreKinds.OPERATION, operation.id(), failed));
             if (seconds == 45 || seconds == 600) {
-                attempts.add(resources().list(Type.OPERATION).size());
+                attempts.add(resources().list(CoreKinds.OPERATION).size());
             }
         }
         assertThat(attempts).containsExactly(2, 5);
@@ -307,7 +307,7 @@ final class GuestPlacementTest extends PlacementFixture {
         put(
                 ObservedVolume.PREFIX + "data",
                 new ObservedVolume("a", "data-0", 1, ReportedState.ACTIVE, "", false, Optional.empty()));
-        engine.seed.change(Type.VOLUME, "data", spec -> spec.attachedTo(""));
+        engine.seed.change(GuestKinds.VOLUME, "data", spec -> spec.attachedTo(""));
         engine.settle();
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
                 .as("by an old report")
@@ -328,19 +328,19 @@ final class GuestPlacementTest extends PlacementFixture {
     void aWorkerWithoutThePurposeGetsNoGuestByMigrationOrFailover() {
         engine.seed.create("nfs", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nfs", List.of("a", "b", "c")));
         for (String node : List.of("b", "c")) {
-            engine.seed.change(Type.NODE, node, spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
+            engine.seed.change(CoreKinds.NODE, node, spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
         }
         createGuest("nfs", Optional.empty());
         assertRefused(USUAL, "without the purpose instances");
         lose("a");
         assertOwner("a", "root-0");
         assertThat(resources()
-                        .require(Type.INSTANCE, "vm")
+                        .require(GuestKinds.INSTANCE, "vm")
                         .status()
                         .orElseThrow()
                         .why())
                 .contains("without the purpose instances");
-        engine.seed.change(Type.NODE, "c", spec -> spec.withPurposes(NodePurpose.ALL));
+        engine.seed.change(CoreKinds.NODE, "c", spec -> spec.withPurposes(NodePurpose.ALL));
         engine.settle();
         assertOwner("c", "root-0");
     }
@@ -352,7 +352,7 @@ final class GuestPlacementTest extends PlacementFixture {
                 ObservedVolume.REPLICA_PREFIX + "root",
                 new ObservedVolume(
                         "c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(engine.clock.instant())));
-        engine.seed.delete(Type.NODE, "a");
+        engine.seed.delete(CoreKinds.NODE, "a");
         lose("a");
         assertOwner("c", "root-r0");
     }

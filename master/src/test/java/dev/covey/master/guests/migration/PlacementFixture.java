@@ -3,27 +3,27 @@ package dev.covey.master.guests.migration;
 import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.NodeInput;
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.guests.instances.InstancesController;
-import dev.covey.master.guests.instances.ObservedInstance;
+import dev.covey.master.guests.instances.status.InstancesController;
+import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.metrics.NodeLiveness;
-import dev.covey.model.AccessRole;
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceOptions;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.MachineSettings;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.ReportedState;
-import dev.covey.model.VolumeMount;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.MachineSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.ids.SeededIdGenerator;
@@ -75,7 +75,7 @@ abstract class PlacementFixture {
             engine.seed
                     .node(node, NodeRole.WORKER)
                     .status(
-                            Kind.NODE,
+                            CoreKinds.NODE,
                             node,
                             new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of()));
             offer(node, USUAL);

@@ -3,15 +3,15 @@ package dev.covey.master.guests.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.guests.placement.ObservedVolume;
-import dev.covey.model.Kind;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.PlannedAbsence;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.PlannedAbsence;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,13 +33,14 @@ final class VolumeReplicaTest extends PlacementFixture {
 
     private void assertVolume(VolumeStatus.State state, String why) {
         engine.settle();
-        VolumeStatus status = resources().require(Type.VOLUME, "root").status().orElseThrow();
+        VolumeStatus status =
+                resources().require(GuestKinds.VOLUME, "root").status().orElseThrow();
         assertThat(status.state()).isEqualTo(state);
         assertThat(status.why()).contains(why);
     }
 
     private List<String> volumeEvents() {
-        return resources().list(Type.EVENT).stream()
+        return resources().list(CoreKinds.EVENT).stream()
                 .map(Resource::spec)
                 .filter(event -> event.reason().startsWith("volume_"))
                 .map(event -> event.reason() + " " + event.severity())
@@ -53,23 +54,25 @@ final class VolumeReplicaTest extends PlacementFixture {
         assertVolume(VolumeStatus.State.READY, "");
         replicatedTo("c");
         switch (cause) {
-            case "was removed" -> engine.seed.delete(Type.NODE, "c");
+            case "was removed" -> engine.seed.delete(CoreKinds.NODE, "c");
             case "is lost" ->
                 engine.seed.status(
-                        Kind.NODE,
+                        CoreKinds.NODE,
                         "c",
                         new NodeStatus(NodeStatus.State.LOST, engine.clock.instant(), "", "1", List.of()));
-            default -> engine.seed.change(Type.NODE, "c", spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
+            default -> engine.seed.change(CoreKinds.NODE, "c", spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
         }
         assertVolume(
                 VolumeStatus.State.DEGRADED,
                 cause + ". For a new replica, run 'covey volume update --replicate-to NODE root'.");
-        assertThat(new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target("b"))
+        assertThat(new MigrationChecks(resources(), resources().require(GuestKinds.WORKER_INSTANCE, "vm")).target("b"))
                 .as("a degraded volume can still move")
                 .isEqualTo("b");
 
         engine.seed.change(
-                Type.VOLUME, "root", spec -> spec.withReplication(Optional.of(new VolumeSpec.Replication("b", 5))));
+                GuestKinds.VOLUME,
+                "root",
+                spec -> spec.withReplication(Optional.of(new VolumeSpec.Replication("b", 5))));
         assertVolume(VolumeStatus.State.DEGRADED, "not complete yet");
         replicatedTo("b");
         assertVolume(VolumeStatus.State.READY, "");
@@ -113,7 +116,7 @@ final class VolumeReplicaTest extends PlacementFixture {
         createGuest("", Optional.of(new VolumeSpec.Replication("c", 1)));
         replicatedTo("c");
         engine.seed.status(
-                Kind.NODE,
+                CoreKinds.NODE,
                 "c",
                 new NodeStatus(
                         NodeStatus.State.RESTARTING,
@@ -127,7 +130,9 @@ final class VolumeReplicaTest extends PlacementFixture {
         assertVolume(VolumeStatus.State.READY, "Its replica's worker is restarting.");
 
         engine.seed.status(
-                Kind.NODE, "c", new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of()));
+                CoreKinds.NODE,
+                "c",
+                new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of()));
         engine.pass(Duration.ofSeconds(40));
 
         assertThat(volumeEvents()).isEmpty();
@@ -137,8 +142,8 @@ final class VolumeReplicaTest extends PlacementFixture {
     @CsvSource({"b, c", "c, b"})
     void aMigrationSparesTheWorkerOfTheReplicaIfAnotherFits(String replica, String other) {
         createGuest("", Optional.of(new VolumeSpec.Replication(replica, 5)));
-        Supplier<String> target =
-                () -> new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target("");
+        Supplier<String> target = () ->
+                new MigrationChecks(resources(), resources().require(GuestKinds.WORKER_INSTANCE, "vm")).target("");
         assertThat(target.get()).isEqualTo(other);
 
         drain(other);

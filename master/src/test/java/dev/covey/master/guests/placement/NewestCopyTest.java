@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.guests.placement.ObservedCopies.CopyRole;
 import dev.covey.master.guests.placement.ObservedCopies.ObservedCopy;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.VolumeSpec;
-import dev.covey.model.VolumeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.Resources;
@@ -89,7 +89,7 @@ final class NewestCopyTest {
         NodeStatus.State state = report.equals("-") ? NodeStatus.State.LOST : NodeStatus.State.READY;
         engine.seed
                 .node(node, NodeRole.WORKER)
-                .status(Kind.NODE, node, new NodeStatus(state, Instant.EPOCH, "", "1", List.of()));
+                .status(CoreKinds.NODE, node, new NodeStatus(state, Instant.EPOCH, "", "1", List.of()));
         List<String> words = List.of(report.split(" "));
         if (report.length() > 1) {
             List<ObservedCopy> copies = report.equals("none")

@@ -2,7 +2,7 @@ package dev.covey.master.guests.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.InstanceSpec.Placement;
+import dev.covey.model.guests.InstanceSpec.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

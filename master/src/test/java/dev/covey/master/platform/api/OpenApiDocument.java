@@ -3,7 +3,7 @@ package dev.covey.master.platform.api;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
-import dev.covey.model.AccessRole;
+import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;

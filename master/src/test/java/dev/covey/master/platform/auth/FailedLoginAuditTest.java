@@ -2,7 +2,7 @@ package dev.covey.master.platform.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.ClientNetwork;
 import dev.covey.runtime.resource.Resources;
@@ -22,7 +22,7 @@ class FailedLoginAuditTest {
     private List<String> lines() {
         audit.flushIfDue();
         return new Resources(store.view())
-                .list(Type.AUDIT).stream()
+                .list(CoreKinds.AUDIT).stream()
                         .map(line -> line.spec().actor() + " " + line.spec().detail())
                         .toList();
     }

@@ -2,14 +2,15 @@ package dev.covey.master.platform.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.AccessRole;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.RouteSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.vpn.RouteSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
@@ -50,7 +51,7 @@ class CommandRunnerTest {
     private record TestCommand(Function<CommandContext, CommandPlan> planner) implements Command {
         @Override
         public Kind kind() {
-            return Kind.ROUTE;
+            return VpnKinds.ROUTE;
         }
 
         @Override
@@ -85,13 +86,13 @@ class CommandRunnerTest {
             TransactionBuilder builder = context.newTransaction();
             ResourceMeta meta = context.newMeta(name).labelled(Map.of("n", "" + builder.nextNumber("test", 1)));
             builder.create(meta, new RouteSpec(RouteSpec.Algorithm.ROUND_ROBIN));
-            return CommandPlan.of(builder, new Key(Kind.ROUTE, meta.id()), "");
+            return CommandPlan.of(builder, new Key(VpnKinds.ROUTE, meta.id()), "");
         });
     }
 
     private static Command label(String name, String value) {
         return new TestCommand(context -> {
-            var route = context.resources().find(Type.ROUTE, name);
+            var route = context.resources().find(VpnKinds.ROUTE, name);
             TransactionBuilder builder = context.newTransaction();
             if (!value.equals(route.meta().labels().get("n"))) {
                 builder.update(route, route.meta().labelled(Map.of("n", value)), route.spec());
@@ -102,7 +103,7 @@ class CommandRunnerTest {
 
     private static Command changing(UnaryOperator<TransactionBuilder> change) {
         return new TestCommand(
-                context -> CommandPlan.of(change.apply(context.newTransaction()), new Key(Kind.ROUTE, "none"), ""));
+                context -> CommandPlan.of(change.apply(context.newTransaction()), new Key(VpnKinds.ROUTE, "none"), ""));
     }
 
     /** Starts a commit that waits, so that the following commands queue up behind it. */
@@ -113,7 +114,7 @@ class CommandRunnerTest {
 
     private String labelOf(String name) {
         return new Resources(store.view(), cache)
-                .find(Type.ROUTE, name)
+                .find(VpnKinds.ROUTE, name)
                 .meta()
                 .labels()
                 .getOrDefault("n", "");
@@ -132,7 +133,7 @@ class CommandRunnerTest {
         assertThat(results.stream().map(result -> result.resultNow().revision()))
                 .containsOnly(store.view().revision());
         IntStream.range(0, 50).forEach(i -> assertThat(labelOf("r" + i)).isEqualTo("" + (i + 3)));
-        assertThat(store.view().ids(Kind.AUDIT)).hasSize(52);
+        assertThat(store.view().ids(CoreKinds.AUDIT)).hasSize(52);
     }
 
     @Test
@@ -232,7 +233,7 @@ class CommandRunnerTest {
 
         assertThat(results.stream().map(result -> result.resultNow().revision()))
                 .containsOnly(store.view().revision());
-        assertThat(store.view().ids(Kind.AUDIT)).hasSize(2);
+        assertThat(store.view().ids(CoreKinds.AUDIT)).hasSize(2);
     }
 
     @Test
@@ -286,7 +287,7 @@ class CommandRunnerTest {
                 fault.run();
             }
             TransactionBuilder builder = context.newTransaction().put(first ? "x/part/1" : "x/part/2", new byte[0]);
-            CommandPlan plan = CommandPlan.of(builder, new Key(Kind.ROUTE, "none"), "");
+            CommandPlan plan = CommandPlan.of(builder, new Key(VpnKinds.ROUTE, "none"), "");
             return first ? plan.partial() : plan;
         });
     }

@@ -2,8 +2,8 @@ package dev.covey.master.platform.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.NodeRole;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -52,7 +52,7 @@ final class ChainFeedTest {
     void aRemovedHopClosesTheChainInsteadOfShorteningIt() {
         bench.settle();
         seed.commit(new TransactionBuilder(bench.store.view())
-                .delete(new Resources(bench.store.view()).require(Type.NODE, "w3")));
+                .delete(new Resources(bench.store.view()).require(CoreKinds.NODE, "w3")));
         assertThat(place(entry, "i").hasNext()).isFalse();
         assertThat(entry.inbound("i").getEgress().hasChain()).isTrue();
         assertThat(middle.items).doesNotContainKey("inbound/i-hop2");

@@ -2,12 +2,12 @@ package dev.covey.master.platform.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.InboundSpec;
-import dev.covey.model.NodeRole;
-import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.wire.UserCredentials;
 import dev.covey.wire.v1.FromAgent;
@@ -83,7 +83,7 @@ class DispatchFeedTest {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
         bench.seed.change(
-                Type.USER,
+                VpnKinds.USER,
                 "u",
                 s -> new UserSpec(
                         s.number(),
@@ -105,7 +105,7 @@ class DispatchFeedTest {
         FakeAgent agent = registered("w1");
         assertThat(agent.items.keySet()).containsExactly("inbound/i1", "user/1", "user/3");
 
-        bench.seed.change(Type.INBOUND, "i1", s -> s.inRoute("b"));
+        bench.seed.change(VpnKinds.INBOUND, "i1", s -> s.inRoute("b"));
         bench.settle();
 
         assertThat(agent.items.keySet()).containsExactly("inbound/i1", "user/2", "user/3");
@@ -134,7 +134,7 @@ class DispatchFeedTest {
         bench.seed.inbound("i1", "w1", "");
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
-        bench.seed.delete(Type.INBOUND, "i1");
+        bench.seed.delete(VpnKinds.INBOUND, "i1");
         bench.settle();
 
         assertThat(agent.items).isEmpty();
@@ -227,7 +227,7 @@ class DispatchFeedTest {
             default -> {
                 String route = random.nextBoolean() ? "" : route(random);
                 String inbound = random.nextBoolean() ? "i1" : "i2";
-                bench.seed.change(Type.INBOUND, inbound, (InboundSpec s) -> s.inRoute(route));
+                bench.seed.change(VpnKinds.INBOUND, inbound, (InboundSpec s) -> s.inRoute(route));
             }
         }
     }

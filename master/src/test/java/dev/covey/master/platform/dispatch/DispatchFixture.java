@@ -3,18 +3,18 @@ package dev.covey.master.platform.dispatch;
 import com.google.protobuf.ByteString;
 import dev.covey.master.cluster.membership.NodeAddresses;
 import dev.covey.master.platform.metrics.ClusterMetrics;
-import dev.covey.master.vpn.InboundAssignments;
-import dev.covey.master.vpn.OldLinkPlanner;
+import dev.covey.master.vpn.inbounds.InboundAssignments;
+import dev.covey.master.vpn.listeners.OldLinkPlanner;
 import dev.covey.master.wiring.DispatchWiring;
 import dev.covey.model.Epoch;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
@@ -101,7 +101,7 @@ final class DispatchFixture {
     }
 
     DispatchFixture status(String id, UserStatus.State state) {
-        seed.status(Kind.USER, id, new UserStatus(state, Instant.EPOCH));
+        seed.status(VpnKinds.USER, id, new UserStatus(state, Instant.EPOCH));
         return this;
     }
 
@@ -115,7 +115,7 @@ final class DispatchFixture {
                 builder.create(
                         ResourceMeta.first(id, id, Instant.EPOCH),
                         ResourceSeeder.userSpec(n, 0, Optional.empty(), routes.apply(n)));
-                builder.status(new Key(Kind.USER, id), active);
+                builder.status(new Key(VpnKinds.USER, id), active);
             }
             seed.commit(builder);
         }

@@ -2,7 +2,7 @@ package dev.covey.master.platform.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.wire.v1.FromMaster.MessageCase;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,15 +2,15 @@ package dev.covey.master.platform.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.InstanceStatus.State;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.InstanceStatus.State;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.Heartbeat;
 import java.util.List;
@@ -48,7 +48,7 @@ class DispatchInstanceTest {
     }
 
     private void is(State state, String node) {
-        bench.seed.status(Kind.INSTANCE, "db", new InstanceStatus(state, node, ""));
+        bench.seed.status(GuestKinds.INSTANCE, "db", new InstanceStatus(state, node, ""));
         bench.settle();
     }
 

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.vpn.ObservedInbound;
-import dev.covey.model.NodeRole;
-import dev.covey.model.Type;
+import dev.covey.master.vpn.probes.ObservedInbound;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.wire.v1.AskFull;
 import dev.covey.wire.v1.EpochMark;
 import dev.covey.wire.v1.FromAgent;
@@ -129,7 +130,7 @@ class DispatchSessionTest {
     void unknownAndRemovedNodesAreRefusedPermanently() {
         FakeAgent stranger = registered("nobody");
         FakeAgent agent = registered("w1");
-        bench.seed.delete(Type.NODE, "w1");
+        bench.seed.delete(CoreKinds.NODE, "w1");
         bench.settle();
 
         assertThat(stranger.refusals()).containsExactly("removed");
@@ -236,7 +237,7 @@ class DispatchSessionTest {
         bench.seed.inbound("i1", "w1", "");
         registered("w1").report(1, "i1", 1, ItemStatus.State.ACTIVE);
         bench.settle();
-        bench.seed.delete(Type.INBOUND, "i1");
+        bench.seed.delete(VpnKinds.INBOUND, "i1");
         bench.settle();
 
         assertThat(ObservedInbound.of(bench.store.view(), "i1")).isEmpty();

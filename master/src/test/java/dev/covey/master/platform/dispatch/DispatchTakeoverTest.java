@@ -3,8 +3,8 @@ package dev.covey.master.platform.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.model.Type;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.wire.SetHash;
@@ -83,7 +83,7 @@ class DispatchTakeoverTest {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
-        bench.seed.delete(Type.USER, "u1").delete(Type.USER, "u" + (USERS - 1));
+        bench.seed.delete(VpnKinds.USER, "u1").delete(VpnKinds.USER, "u" + (USERS - 1));
         bench.activeUser("a-new-one", USERS + 1).activeUser("z-new-one", USERS + 2);
         bench.seed.inbound("i2", "w1", "a");
         someSteps();

@@ -7,12 +7,12 @@ import dev.covey.master.cluster.notifications.AlarmReceiver;
 import dev.covey.master.vpn.history.TrafficHistory;
 import dev.covey.master.vpn.limits.OwnedUsers;
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.model.ImportedAccount;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.Type;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.ImportedAccount;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -79,7 +79,7 @@ class DispatchUsageTest {
                 1,
                 0);
         var account = new ImportedAccount("p", "7", 0, 0, "", secrets, secrets).withoutLink();
-        bench.seed.change(Type.USER, "u", user -> user.withImported(Optional.of(account)));
+        bench.seed.change(VpnKinds.USER, "u", user -> user.withImported(Optional.of(account)));
         bench.settle();
         assertThat(agent.items.toString()).contains("hush");
         assertThat(other.items.toString()).doesNotContain("hush");
@@ -95,7 +95,7 @@ class DispatchUsageTest {
         bench.status("u", UserStatus.State.ACTIVE);
         bench.settle();
         assertThat(agent.items.toString()).contains("hush");
-        bench.seed.change(Type.USER, "u", user -> user.withImported(Optional.of(account.withoutSecrets())));
+        bench.seed.change(VpnKinds.USER, "u", user -> user.withImported(Optional.of(account.withoutSecrets())));
         bench.settle();
         assertThat(agent.items).containsOnlyKeys("inbound/i1", "user/1");
         assertThat(agent.gaps).isZero();
@@ -111,7 +111,7 @@ class DispatchUsageTest {
 
     private List<String> alarms() {
         return new Resources(bench.store.view())
-                .list(Type.EVENT).stream()
+                .list(CoreKinds.EVENT).stream()
                         .filter(event -> event.spec().reason().equals("usage_implausible"))
                         .map(event -> event.spec().text())
                         .toList();
@@ -140,8 +140,8 @@ class DispatchUsageTest {
         bench.seed.route("a").route("b").route("c").inbound("i1", "w1", "a").inbound("i2", "w1", "c");
         bench.activeUser("moved", 1, "a").activeUser("of-a-deleted-inbound", 2, "c");
         live(registered("w1"), 70);
-        bench.seed.change(Type.USER, "moved", _ -> ResourceSeeder.userSpec(1, 0, Optional.empty(), "b"));
-        bench.seed.delete(Type.INBOUND, "i2");
+        bench.seed.change(VpnKinds.USER, "moved", _ -> ResourceSeeder.userSpec(1, 0, Optional.empty(), "b"));
+        bench.seed.delete(VpnKinds.INBOUND, "i2");
         bench.pass(Duration.ofMinutes(30));
         FakeAgent back = registered("w1").usage("e1", 1, 1, 2_000_000_000_000L).usage("e1", 2, 2, 5);
         live(back, 11);
@@ -154,12 +154,12 @@ class DispatchUsageTest {
     void anOwnersTrafficIncludesUsersWhoWereDeleted() {
         bench.activeUser("u", 1);
         bench.seed.change(
-                Type.USER, "u", user -> user.withSettings(user.settings().withOwner("rita")));
+                VpnKinds.USER, "u", user -> user.withSettings(user.settings().withOwner("rita")));
         FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 100).usage("e1", 1, 1, 100).beat(1);
         bench.pass(FLUSH);
         agent.usage("e1", 2, 1, 20).beat(2);
-        bench.settle().seed.delete(Type.USER, "u");
+        bench.settle().seed.delete(VpnKinds.USER, "u");
         bench.settle();
         agent.usage("e1", 3, 1, 3).beat(3);
         bench.pass(FLUSH).pass(FLUSH);
@@ -300,7 +300,7 @@ class DispatchUsageTest {
     void usageIsWeightedByNodeAndRawBytesAreKept() {
         bench.activeUser("u", 1);
         bench.seed.change(
-                Type.NODE,
+                CoreKinds.NODE,
                 "w1",
                 n -> new NodeSpec(
                         n.roles(),
@@ -411,7 +411,7 @@ class DispatchUsageTest {
         bench.pass(FLUSH);
         agent.usage("e1", 2, 1, 10);
         bench.settle();
-        bench.seed.delete(Type.USER, "u");
+        bench.seed.delete(VpnKinds.USER, "u");
         bench.pass(FLUSH.multipliedBy(2));
 
         assertThat(bench.store.view().get("c/1")).isEmpty();
@@ -424,13 +424,13 @@ class DispatchUsageTest {
         bench.pass(FLUSH);
         bench.dispatch.stop();
         bench.settle();
-        bench.seed.delete(Type.USER, "u");
+        bench.seed.delete(VpnKinds.USER, "u");
         bench.cluster.elect("m1");
         bench.dispatch = bench.start();
         bench.pass(Duration.ofSeconds(1));
 
         assertThat(bench.store.view().get("c/1")).isEmpty();
-        assertThat(bench.store.view().list("s/" + Kind.USER.word() + "/")).isEmpty();
+        assertThat(bench.store.view().list("s/" + VpnKinds.USER.word() + "/")).isEmpty();
         assertThat(Instant.EPOCH).isBefore(bench.clock.instant());
     }
 

@@ -2,9 +2,9 @@ package dev.covey.master.platform.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.EventSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.Register;
@@ -31,7 +31,7 @@ final class DuplicateDetectorTest {
 
     private List<EventSpec> events() {
         return new Resources(bench.store.view())
-                .list(Type.EVENT).stream().map(Resource::spec).toList();
+                .list(CoreKinds.EVENT).stream().map(Resource::spec).toList();
     }
 
     @ParameterizedTest

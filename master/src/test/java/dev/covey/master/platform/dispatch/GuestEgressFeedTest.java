@@ -2,16 +2,16 @@ package dev.covey.master.platform.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.elastic.ElasticFixture;
-import dev.covey.model.ElasticSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.LoadBalancerSpec;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.master.elastic.control.ElasticFixture;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.ItemStatus;
@@ -42,7 +42,7 @@ final class GuestEgressFeedTest {
     private final FakeAgent two = bench.agent("w2").register();
 
     private void placeOn(String node) {
-        bench.seed.status(Kind.INSTANCE, "a", new InstanceStatus(InstanceStatus.State.RUNNING, node, ""));
+        bench.seed.status(GuestKinds.INSTANCE, "a", new InstanceStatus(InstanceStatus.State.RUNNING, node, ""));
         bench.settle();
     }
 
@@ -58,7 +58,7 @@ final class GuestEgressFeedTest {
         assertThat(two.items).isEmpty();
 
         bench.seed.change(
-                Type.OWN_CLUSTER, "c", spec -> spec.withGuestAllowedNetworks(Optional.of(List.of("10.1.0.0/16"))));
+                CoreKinds.OWN_CLUSTER, "c", spec -> spec.withGuestAllowedNetworks(Optional.of(List.of("10.1.0.0/16"))));
         bench.settle();
         assertThat(egress().getAllowedNetworksList()).containsExactly("10.1.0.0/16");
 

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.cluster.notifications.AlarmReceiver;
-import dev.covey.master.vpn.ObservedInbound;
-import dev.covey.model.EventSpec;
+import dev.covey.master.vpn.probes.ObservedInbound;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.FromAgent;
@@ -37,7 +38,7 @@ final class ImplausibleReportsTest {
 
     private List<EventSpec> events() {
         return new Resources(bench.store.view())
-                .list(Type.EVENT).stream().map(Resource::spec).toList();
+                .list(CoreKinds.EVENT).stream().map(Resource::spec).toList();
     }
 
     private void assertAlarm(String what) {
@@ -84,7 +85,7 @@ final class ImplausibleReportsTest {
         FakeAgent agent = register("w1").report(1, "earlier", 1, ItemStatus.State.ACTIVE);
         live(agent, 310);
         agent.report(2, "earlier", 1, ItemStatus.State.FAILED);
-        bench.seed.delete(Type.INBOUND, "moved");
+        bench.seed.delete(VpnKinds.INBOUND, "moved");
         bench.seed.inbound("moved", "w2", "");
         live(agent, 1);
         agent.report(3, "moved", 1, ItemStatus.State.ACTIVE);

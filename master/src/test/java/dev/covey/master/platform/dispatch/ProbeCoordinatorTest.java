@@ -1,19 +1,20 @@
 package dev.covey.master.platform.dispatch;
 
-import static dev.covey.master.vpn.ProbeVerdict.MASQUERADE_DOWN;
-import static dev.covey.master.vpn.ProbeVerdict.SERVING_SILENTLY;
-import static dev.covey.master.vpn.ProbeVerdict.SUSPECT;
-import static dev.covey.master.vpn.ProbeVerdict.UNREACHABLE;
+import static dev.covey.master.vpn.probes.ProbeVerdict.MASQUERADE_DOWN;
+import static dev.covey.master.vpn.probes.ProbeVerdict.SERVING_SILENTLY;
+import static dev.covey.master.vpn.probes.ProbeVerdict.SUSPECT;
+import static dev.covey.master.vpn.probes.ProbeVerdict.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.notifications.AlarmReceiver;
-import dev.covey.master.vpn.ProbeCoordinator;
-import dev.covey.master.vpn.ProbeVerdict;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.Type;
+import dev.covey.master.vpn.probes.ProbeCoordinator;
+import dev.covey.master.vpn.probes.ProbeVerdict;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
@@ -87,7 +88,7 @@ final class ProbeCoordinatorTest {
         workers(2);
         bench.seed
                 .node("w3", NodeRole.WORKER)
-                .change(Type.NODE, "w3", spec -> spec.withPurposes(Set.of(NodePurpose.INSTANCES)));
+                .change(CoreKinds.NODE, "w3", spec -> spec.withPurposes(Set.of(NodePurpose.INSTANCES)));
         connect("w3", true);
         block("i1");
         assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
@@ -98,7 +99,7 @@ final class ProbeCoordinatorTest {
         workers(3);
         bench.seed.node("w4", NodeRole.WORKER).inbound("i4", "w4", "");
         after(2);
-        assertThat(new Resources(bench.store.view()).list(Type.EVENT)).isEmpty();
+        assertThat(new Resources(bench.store.view()).list(CoreKinds.EVENT)).isEmpty();
         FakeAgent liar = Objects.requireNonNull(agents.get("w2"));
         for (long round = 1; round < 20; round++) {
             liar.say(FromAgent.newBuilder()
@@ -115,8 +116,8 @@ final class ProbeCoordinatorTest {
     void workersWithTheSameAddressCountAsOneProber() {
         workers(3);
         NodeSpec second =
-                new Resources(bench.store.view()).require(Type.NODE, "w2").spec();
-        bench.seed.change(Type.NODE, "w3", _ -> second);
+                new Resources(bench.store.view()).require(CoreKinds.NODE, "w2").spec();
+        bench.seed.change(CoreKinds.NODE, "w3", _ -> second);
         block("i1");
         assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
     }
@@ -126,7 +127,7 @@ final class ProbeCoordinatorTest {
         workers(3);
         for (int i = 1; i <= 3; i++) {
             NodeLink link = NodeLink.parse(0, "w%1$d.example,local=10.0.0.%1$d".formatted(i));
-            bench.seed.change(Type.NODE, "w" + i, spec -> spec.withLinks(List.of(link)));
+            bench.seed.change(CoreKinds.NODE, "w" + i, spec -> spec.withLinks(List.of(link)));
         }
         block("i1");
         assertThat(after(9)).isEmpty();
@@ -196,7 +197,7 @@ final class ProbeCoordinatorTest {
         for (int i = 0; i < 6; i++) {
             assertThat(after(1)).isEqualTo(Map.of("i1", UNREACHABLE));
         }
-        bench.seed.delete(Type.INBOUND, "i1");
+        bench.seed.delete(VpnKinds.INBOUND, "i1");
         assertThat(after(1)).isEmpty();
     }
 
@@ -205,7 +206,7 @@ final class ProbeCoordinatorTest {
         workers(3);
         block("i1");
         after(3);
-        var inbound = new Resources(bench.store.view()).require(Type.INBOUND, "i1");
+        var inbound = new Resources(bench.store.view()).require(VpnKinds.INBOUND, "i1");
         bench.seed.commit(new TransactionBuilder(bench.store.view())
                 .update(
                         inbound,

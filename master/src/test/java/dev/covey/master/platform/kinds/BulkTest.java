@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -103,7 +104,7 @@ final class BulkTest {
             done += changed;
         }
         assertThat(new Resources(fixture.store.view())
-                        .list(Type.USER).stream().map(user -> user.spec().number()))
+                        .list(VpnKinds.USER).stream().map(user -> user.spec().number()))
                 .hasSize(10_000)
                 .doesNotHaveDuplicates();
     }
@@ -114,7 +115,7 @@ final class BulkTest {
                         .path("changed")
                         .asInt())
                 .isEqualTo(1001);
-        assertThat(new Resources(fixture.store.view()).list(Type.AUDIT)).hasSize(11);
+        assertThat(new Resources(fixture.store.view()).list(CoreKinds.AUDIT)).hasSize(11);
     }
 
     @Test

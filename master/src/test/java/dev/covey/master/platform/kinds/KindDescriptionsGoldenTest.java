@@ -13,6 +13,7 @@ import dev.covey.model.KindDescription.Option;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -190,7 +191,7 @@ final class KindDescriptionsGoldenTest {
             case "String" -> "string";
             case "Boolean" -> "boolean";
             case "Integer", "Long", "long" -> "integer";
-            case "List<String>", "List<dev.covey.model.NodePurpose>" -> "csv";
+            case "List<String>", "List<dev.covey.model.cluster.nodes.NodePurpose>" -> "csv";
             default -> throw new IllegalArgumentException("No option can set " + field);
         };
         return new Option(
@@ -255,7 +256,7 @@ final class KindDescriptionsGoldenTest {
             return setting.label();
         }
         if (setting.refersTo().length > 0) {
-            return setting.refersTo()[0].name();
+            return KindCatalog.targetOf(setting).orElseThrow().placeholder();
         }
         return schema.has("enum")
                 ? "WORD"

@@ -9,13 +9,14 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.AccessRole;
-import dev.covey.model.FlavorSpec;
-import dev.covey.model.ImageSpec;
-import dev.covey.model.KeypairSpec;
 import dev.covey.model.Kind;
-import dev.covey.model.NetworkSpec;
-import dev.covey.model.PoolSpec;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.KeypairSpec;
+import dev.covey.model.guests.NetworkSpec;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -89,8 +90,8 @@ final class KindReferencesTest {
     @Test
     void aWriteAndTheDeletionOfItsTargetCannotBothBeCommitted() {
         ObjectNode body = Json.object().put("name", "front").put("image", "web").put("flavor", "small");
-        CommandPlan create = plan(Kind.INSTANCE, "create", WriteRequest.of("", body));
-        CommandPlan delete = plan(Kind.FLAVOR, "delete", WriteRequest.of("small", Json.object()));
+        CommandPlan create = plan(GuestKinds.INSTANCE, "create", WriteRequest.of("", body));
+        CommandPlan delete = plan(GuestKinds.FLAVOR, "delete", WriteRequest.of("small", Json.object()));
 
         assertThat(create.builder().conditions())
                 .filteredOn(CommitCondition.RowAt.class::isInstance)

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.model.CidrBlock;
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.FakeClock;
 import java.io.IOException;

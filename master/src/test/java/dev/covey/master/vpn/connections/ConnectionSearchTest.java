@@ -2,10 +2,10 @@ package dev.covey.master.vpn.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.memory.MemoryCluster;
@@ -48,7 +48,7 @@ final class ConnectionSearchTest {
                 .inbound("i", "entry", "")
                 .hops("i", "exit")
                 .change(
-                        Type.INBOUND,
+                        VpnKinds.INBOUND,
                         "i",
                         spec -> spec.withSettings(
                                 ResourceSeeder.changed(spec.settings(), Map.of("connectionLogSeconds", 600))));
@@ -62,7 +62,7 @@ final class ConnectionSearchTest {
                         .setTo(200)
                         .setNow(300)
                         .build());
-        search.search(resources.require(Type.INBOUND, "i"));
+        search.search(resources.require(VpnKinds.INBOUND, "i"));
         return search.result();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
-import dev.covey.model.Kind;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
@@ -42,7 +42,7 @@ final class TrafficHistoryTest {
         return TrafficView.of(
                 new TrafficHistory(store, fixture.clock).read(resources, days, user, node),
                 resources,
-                store.view().ids(Kind.USER));
+                store.view().ids(VpnKinds.USER));
     }
 
     private TrafficView read(int days) {

@@ -2,12 +2,13 @@ package dev.covey.master.vpn.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
-import dev.covey.model.ResellerQuota;
-import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.ResellerQuota;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -46,7 +47,7 @@ final class ResellerQuotaControllerTest {
     }
 
     private UserStatus.State state(String user) {
-        return UserStatus.stateOf(bench.resources().require(Type.USER, user));
+        return UserStatus.stateOf(bench.resources().require(VpnKinds.USER, user));
     }
 
     @Test
@@ -56,7 +57,7 @@ final class ResellerQuotaControllerTest {
         use(200);
         assertThat(state("hers")).isEqualTo(UserStatus.State.LIMITED);
         assertThat(state("other")).isEqualTo(UserStatus.State.ACTIVE);
-        assertThat(bench.resources().list(Type.EVENT))
+        assertThat(bench.resources().list(CoreKinds.EVENT))
                 .extracting(event -> event.spec().reason())
                 .containsExactlyInAnyOrder("reseller_quota_high", "reseller_quota_exhausted");
 
@@ -69,7 +70,7 @@ final class ResellerQuotaControllerTest {
     @Test
     void aHigherQuotaLetsThemInAtOnce() {
         use(1000);
-        bench.seed.change(Type.ADMIN, "rita", _ -> reseller(2000));
+        bench.seed.change(CoreKinds.ADMIN, "rita", _ -> reseller(2000));
         bench.settle();
 
         assertThat(state("hers")).isEqualTo(UserStatus.State.ACTIVE);

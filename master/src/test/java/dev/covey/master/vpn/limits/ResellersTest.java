@@ -2,21 +2,21 @@ package dev.covey.master.vpn.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.elastic.ElasticFixture;
+import dev.covey.master.elastic.control.ElasticFixture;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.EventReader;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.AccessRole;
-import dev.covey.model.AdminSpec;
-import dev.covey.model.ElasticClusterSpec;
-import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.LaunchSettings;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.io.IOException;
@@ -123,7 +123,7 @@ final class ResellersTest {
                 .route("intranet")
                 .inbound("i", "w1", "intranet")
                 .change(
-                        Type.INBOUND,
+                        VpnKinds.INBOUND,
                         "i",
                         spec -> spec.withSettings(ResourceSeeder.changed(spec.settings(), intranet)));
 

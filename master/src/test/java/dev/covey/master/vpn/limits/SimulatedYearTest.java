@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.cluster.notifications.OutboxController;
 import dev.covey.master.cluster.notifications.WebhookEffect;
 import dev.covey.master.cluster.notifications.WebhookMessage;
-import dev.covey.model.EventSpec;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
-import dev.covey.model.WebhookSettings;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.control.ControllerEngine;
 import dev.covey.runtime.control.ControllerRegistry;
@@ -165,7 +165,7 @@ final class SimulatedYearTest {
             customer.used = 0;
             resets++;
         }
-        var user = new Resources(store().view(), cache).require(Type.USER, customer.name);
+        var user = new Resources(store().view(), cache).require(VpnKinds.USER, customer.name);
         boolean allowed = now.isBefore(customer.until) && customer.used < customer.limit;
         assertThat(Map.entry(
                         customer.total - user.spec().usedOffsetBytes(),

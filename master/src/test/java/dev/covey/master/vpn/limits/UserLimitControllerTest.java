@@ -2,12 +2,13 @@ package dev.covey.master.vpn.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
-import dev.covey.model.UserStatus.State;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.UserStatus.State;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -21,11 +22,11 @@ class UserLimitControllerTest {
     private final EngineFixture bench = new EngineFixture(new UserLimitController());
 
     private State state() {
-        return UserStatus.stateOf(bench.resources().require(Type.USER, "u"));
+        return UserStatus.stateOf(bench.resources().require(VpnKinds.USER, "u"));
     }
 
     private UserStatus status() {
-        return bench.resources().require(Type.USER, "u").status().orElseThrow();
+        return bench.resources().require(VpnKinds.USER, "u").status().orElseThrow();
     }
 
     private void user(long limit, Optional<Instant> expiresAt) {
@@ -35,7 +36,7 @@ class UserLimitControllerTest {
 
     private void change(boolean enabled, long limit, long offset, Optional<Instant> expiresAt) {
         bench.seed.change(
-                Type.USER,
+                VpnKinds.USER,
                 "u",
                 s -> new UserSpec(
                         s.number(),
@@ -128,7 +129,7 @@ class UserLimitControllerTest {
         user(10, Optional.empty());
         counted(10);
 
-        assertThat(bench.resources().list(Type.EVENT))
+        assertThat(bench.resources().list(CoreKinds.EVENT))
                 .extracting(e -> e.spec().reason())
                 .isEqualTo(List.of("user_limited"));
     }

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.model.ProblemException;
-import dev.covey.model.RouteSpec;
-import dev.covey.model.SplitListSpec;
-import dev.covey.model.SplitListStatus;
-import dev.covey.model.SplitMode;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.RouteSpec;
+import dev.covey.model.vpn.SplitListSpec;
+import dev.covey.model.vpn.SplitListStatus;
+import dev.covey.model.vpn.SplitMode;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.io.IOException;
@@ -78,7 +79,7 @@ final class SplitListControllerTest {
     }
 
     private SplitListStatus status() {
-        return bench.resources().require(Type.SPLIT_LIST, "home").status().orElseThrow();
+        return bench.resources().require(VpnKinds.SPLIT_LIST, "home").status().orElseThrow();
     }
 
     @Test
@@ -98,7 +99,7 @@ final class SplitListControllerTest {
         download();
         assertThat(rules("i1").listed().networks()).isEqualTo("11.2.0.1/32");
 
-        bench.seed.delete(Type.SPLIT_LIST, "home");
+        bench.seed.delete(VpnKinds.SPLIT_LIST, "home");
         bench.settle();
         assertThat(bench.resources().view().list(DownloadedList.PREFIX)).isEmpty();
     }
@@ -106,7 +107,7 @@ final class SplitListControllerTest {
     @Test
     void aChangeDuringADownloadCausesAnother() throws InterruptedException {
         bench.seed.change(
-                Type.SPLIT_LIST,
+                VpnKinds.SPLIT_LIST,
                 "home",
                 old -> new SplitListSpec(List.of(), List.of(), List.of("fr"), old.sources(), 60));
         bench.settle();
@@ -128,7 +129,7 @@ final class SplitListControllerTest {
             assertThat(status().error()).isNotEmpty().doesNotContain("secret");
             assertThat(rules("i1")).isEqualTo(good);
         }
-        assertThat(bench.resources().list(Type.EVENT)).hasSize(1);
+        assertThat(bench.resources().list(CoreKinds.EVENT)).hasSize(1);
     }
 
     @Test
@@ -137,7 +138,7 @@ final class SplitListControllerTest {
         bench.seed
                 .inbound("i2", "w1", "west")
                 .change(
-                        Type.INBOUND,
+                        VpnKinds.INBOUND,
                         "i2",
                         spec -> spec.withSettings(ResourceSeeder.changed(
                                 spec.settings(), Map.of("split", "except", "splitList", "home"))));

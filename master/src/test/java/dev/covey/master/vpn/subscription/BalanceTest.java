@@ -2,9 +2,9 @@ package dev.covey.master.vpn.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.InboundStatus;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.vpn.InboundStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,7 @@ class BalanceTest {
 
     @Test
     void aNodesWeightMultipliesItsLoad() {
-        fixture.seed.change(Type.NODE, "w2", BalanceTest::thrice);
+        fixture.seed.change(CoreKinds.NODE, "w2", BalanceTest::thrice);
         carry(10, 10, 10);
 
         assertThat(servers().values()).doesNotContain("2");

@@ -8,20 +8,20 @@ import dev.covey.master.vpn.devices.UserDevices;
 import dev.covey.master.vpn.history.TrafficHistory;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
-import dev.covey.model.InboundSettings;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
@@ -79,7 +79,7 @@ public final class SubscriptionFixture {
 
     /** The state of a node. */
     public SubscriptionFixture node(String id, NodeStatus.State state) {
-        seed.status(Kind.NODE, id, new NodeStatus(state, clock.instant(), "", "1.0", List.of()));
+        seed.status(CoreKinds.NODE, id, new NodeStatus(state, clock.instant(), "", "1.0", List.of()));
         return this;
     }
 
@@ -97,7 +97,7 @@ public final class SubscriptionFixture {
 
     /** The state of an inbound. */
     public SubscriptionFixture inbound(String id, InboundStatus.State state) {
-        seed.status(Kind.INBOUND, id, new InboundStatus(state, "", 1));
+        seed.status(VpnKinds.INBOUND, id, new InboundStatus(state, "", 1));
         return this;
     }
 
@@ -137,12 +137,12 @@ public final class SubscriptionFixture {
 
     /** The user as it stands. */
     public Resource<UserSpec, UserStatus> found(long number) {
-        return new Resources(store.view()).require(Type.USER, "user-" + number);
+        return new Resources(store.view()).require(VpnKinds.USER, "user-" + number);
     }
 
     /** Changes a user. */
     public void change(long number, UnaryOperator<UserSpec> change) {
-        seed.change(Type.USER, "user-" + number, change);
+        seed.change(VpnKinds.USER, "user-" + number, change);
     }
 
     /** What was counted of a user. */

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -38,9 +39,9 @@ final class SubscriptionHttpTest {
                 .path("id")
                 .asString();
         ResourceSeeder seed = new ResourceSeeder(fixture.store);
-        seed.status(Kind.INBOUND, inbound, new InboundStatus(InboundStatus.State.ACTIVE, "", 1));
+        seed.status(VpnKinds.INBOUND, inbound, new InboundStatus(InboundStatus.State.ACTIVE, "", 1));
         seed.status(
-                Kind.NODE,
+                CoreKinds.NODE,
                 ApiFixture.NODE,
                 new NodeStatus(NodeStatus.State.READY, fixture.time.instant(), "", "1", List.of()));
         root.post(SELF + "/users", "{\"name\":\"ann\"}");

@@ -2,15 +2,16 @@ package dev.covey.master.vpn.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.UserSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.UserCredentials;
 import java.net.URI;
@@ -69,7 +70,7 @@ class SubscriptionServiceTest {
         twoRoutes().user(1, "a");
         NodeLink link = NodeLink.parse(0, "203.0.113.7,ipv6=2001:db8::7");
         fixture.seed.change(
-                Type.NODE,
+                CoreKinds.NODE,
                 "w1",
                 was -> new NodeSpec(
                         was.roles(),
@@ -127,7 +128,7 @@ class SubscriptionServiceTest {
     void anInboundOfADrainedNodeIsLeftOut() {
         twoRoutes().user(1);
 
-        fixture.seed.change(Type.NODE, "w2", n -> n.withAvailability(NodeSpec.Availability.DRAINED));
+        fixture.seed.change(CoreKinds.NODE, "w2", n -> n.withAvailability(NodeSpec.Availability.DRAINED));
 
         assertThat(names(fixture.links(1))).containsExactly("🇩🇪 Berlin");
     }
@@ -136,7 +137,7 @@ class SubscriptionServiceTest {
     void anInboundOfANodeThatIsNoWorkerAnyMoreIsLeftOut() {
         twoRoutes().user(1);
 
-        fixture.seed.change(Type.NODE, "w2", n -> n.withRoles(Set.of(NodeRole.MASTER)));
+        fixture.seed.change(CoreKinds.NODE, "w2", n -> n.withRoles(Set.of(NodeRole.MASTER)));
 
         assertThat(names(fixture.links(1))).containsExactly("🇩🇪 Berlin");
     }
@@ -145,7 +146,7 @@ class SubscriptionServiceTest {
     void anInboundMovedToAnotherRouteLeavesItsOldRoutesUsers() {
         twoRoutes().user(1, "b");
 
-        fixture.seed.change(Type.INBOUND, "i2", (InboundSpec i) -> i.inRoute("a"));
+        fixture.seed.change(VpnKinds.INBOUND, "i2", (InboundSpec i) -> i.inRoute("a"));
 
         assertThat(names(fixture.links(1))).containsExactly("No server is available now");
     }
@@ -234,7 +235,7 @@ class SubscriptionServiceTest {
 
     @Test
     void headersAreAlwaysAscii() {
-        fixture.seed.delete(Type.CLUSTER, "village");
+        fixture.seed.delete(CoreKinds.CLUSTER, "village");
 
         twoRoutes().user(1);
 

@@ -1,7 +1,7 @@
 package dev.covey.agent.elastic.balancer.floating;
 
-import dev.covey.model.CidrBlock;
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.CidrBlock;
+import dev.covey.model.net.HostLiterals;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InterfaceAddress;

@@ -1,7 +1,7 @@
 package dev.covey.agent.elastic.balancer.floating;
 
 import dev.covey.agent.platform.hoststate.HostState;
-import dev.covey.model.HostLiterals;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.FloatingAddressStatus;
 import dev.covey.wire.v1.ItemStatus;

@@ -1,7 +1,7 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
-import dev.covey.model.BackendPolicy;
-import dev.covey.model.BackendPolicy.ProxyProtocol;
+import dev.covey.model.elastic.BackendPolicy;
+import dev.covey.model.elastic.BackendPolicy.ProxyProtocol;
 import dev.covey.wire.v1.BackendItem;
 import dev.covey.wire.v1.BalancerItem;
 import java.util.ArrayList;

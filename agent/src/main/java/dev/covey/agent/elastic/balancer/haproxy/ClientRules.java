@@ -1,6 +1,6 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
-import dev.covey.model.ClientPolicy;
+import dev.covey.model.elastic.ClientPolicy;
 import dev.covey.wire.v1.BalancerItem;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;

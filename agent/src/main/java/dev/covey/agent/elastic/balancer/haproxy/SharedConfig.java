@@ -1,7 +1,7 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyRuntimeApi.Server;
-import dev.covey.model.PanelUrl;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.LinkRelayItem;
 import dev.covey.wire.v1.SiteItem;
@@ -165,8 +165,8 @@ final class SharedConfig {
     /** Ends the frontend: names of old links that no site has go to the node's own listener, still encrypted. */
     private void passOn(LinkRelayItem links) {
         links.getHostsList()
-                .forEach(host -> lines.add(
-                        "    use_backend old-links if { req.ssl_sni -i -m reg " + PanelUrl.hostPattern(host) + " }"));
+                .forEach(host -> lines.add("    use_backend old-links if { req.ssl_sni -i -m reg "
+                        + HostLiterals.hostPattern(host) + " }"));
         lines.addAll(List.of("backend old-links", "    mode tcp", "    server node 127.0.0.1:" + links.getPort()));
     }
 

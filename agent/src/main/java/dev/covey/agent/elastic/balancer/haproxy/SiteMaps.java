@@ -1,6 +1,6 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
-import dev.covey.model.SiteAddress;
+import dev.covey.model.net.SiteAddress;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.CertificateItem;

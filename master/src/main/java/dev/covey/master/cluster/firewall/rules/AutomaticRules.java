@@ -1,18 +1,20 @@
 package dev.covey.master.cluster.firewall.rules;
 
-import dev.covey.master.vpn.OldLinkPlanner;
-import dev.covey.model.ExposureSettings;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundTls;
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.LoadBalancerSpec;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.PublishedPort;
+import dev.covey.master.vpn.listeners.OldLinkPlanner;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.ExposureSettings;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundTls;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FirewallAction;
 import dev.covey.wire.v1.FirewallChain;
@@ -61,10 +63,11 @@ final class AutomaticRules {
         this.inventory = inventory;
         Resources resources = inventory.resources();
         exposure = resources.exposure();
-        inbounds = resources.list(Type.INBOUND).stream().map(Resource::spec).toList();
-        balancers =
-                resources.list(Type.LOAD_BALANCER).stream().map(Resource::spec).toList();
-        nodePorts = resources.list(Type.NODE).stream()
+        inbounds = resources.list(VpnKinds.INBOUND).stream().map(Resource::spec).toList();
+        balancers = resources.list(ElasticKinds.LOAD_BALANCER).stream()
+                .map(Resource::spec)
+                .toList();
+        nodePorts = resources.list(CoreKinds.NODE).stream()
                 .map(node -> node.spec().ports())
                 .distinct()
                 .toList();

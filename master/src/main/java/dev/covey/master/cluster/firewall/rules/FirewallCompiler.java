@@ -1,20 +1,21 @@
 package dev.covey.master.cluster.firewall.rules;
 
 import dev.covey.master.cluster.firewall.rules.FirewallConfig.Section;
-import dev.covey.model.ElasticClusterSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.JoinStringSpec;
-import dev.covey.model.LoadBalancerSpec;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
-import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.nodes.JoinStringSpec;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.FirewallSets;
 import dev.covey.wire.v1.FirewallAction;
@@ -85,7 +86,7 @@ public final class FirewallCompiler {
         if (!config.isEnabled()) {
             return FirewallRuleset.getDefaultInstance();
         }
-        var node = inventory.resources().require(Type.NODE, nodeId);
+        var node = inventory.resources().require(CoreKinds.NODE, nodeId);
         List<FirewallRule> rules = new ArrayList<>();
         inventory.instancesOn(nodeId).forEach(instance -> rules.addAll(instanceRules(instance)));
         if (rules.stream().anyMatch(rule -> !rule.getInstanceAddress().isEmpty())) {
@@ -323,7 +324,7 @@ public final class FirewallCompiler {
                 warnings.add("'%s' was renamed to '%s'. Its rules still apply.".formatted(reference, resource.name()));
             }
         });
-        for (var node : inventory.resources().list(Type.NODE)) {
+        for (var node : inventory.resources().list(CoreKinds.NODE)) {
             if (config.isEnabled()
                     && nodeSection(node.id()).restrictsOutput()
                     && !automatic.inboundPorts(node.id()).isEmpty()) {
@@ -331,7 +332,7 @@ public final class FirewallCompiler {
             }
         }
         if (config.isEnabled()) {
-            inventory.resources().list(Type.WORKER_INSTANCE).stream()
+            inventory.resources().list(GuestKinds.WORKER_INSTANCE).stream()
                     .filter(instance -> instance.spec()
                             .options()
                             .machine()

@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.firewall.rules;
 
 import dev.covey.master.cluster.firewall.rules.FirewallConfig.Section;
-import dev.covey.model.CidrBlock;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.wire.v1.FirewallRule;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.firewall.rules;
 
-import dev.covey.model.CidrBlock;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.wire.v1.FirewallAction;
 import dev.covey.wire.v1.FirewallAddressSet;
 import dev.covey.wire.v1.FirewallChain;

@@ -1,14 +1,16 @@
 package dev.covey.master.cluster.firewall.rules;
 
 import dev.covey.master.cluster.membership.ObservedAddresses;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
-import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.resource.Resources;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -26,8 +28,8 @@ public final class FirewallInventory {
     /** Reads the inventory from the store. */
     public FirewallInventory(Resources resources) {
         this.resources = resources;
-        this.instances = resources.list(Type.WORKER_INSTANCE);
-        for (var node : resources.list(Type.NODE)) {
+        this.instances = resources.list(GuestKinds.WORKER_INSTANCE);
+        for (var node : resources.list(CoreKinds.NODE)) {
             List<String> hosts = new ArrayList<>(node.spec().hosts());
             hosts.addAll(ObservedAddresses.of(resources.view(), node.id()));
             stableAddress().virtualIp().filter(_ -> node.spec().master()).ifPresent(ip -> hosts.add(ip.address()));
@@ -83,9 +85,9 @@ public final class FirewallInventory {
     /** Finds another resource of the same kind as a reference. */
     Optional<Resource<?, ?>> find(String reference, String nameOrId) {
         Type<?, ?> type = switch (reference.split(":", 2)[0]) {
-            case "node" -> Type.NODE;
-            case "instance" -> Type.INSTANCE;
-            default -> Type.CLUSTER;
+            case "node" -> CoreKinds.NODE;
+            case "instance" -> GuestKinds.INSTANCE;
+            default -> CoreKinds.CLUSTER;
         };
         try {
             return Optional.of(resources.find(type, nameOrId));

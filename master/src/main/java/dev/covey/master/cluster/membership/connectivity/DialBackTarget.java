@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.membership.connectivity;
 
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeRole;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.membership.connectivity;
 
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeLink;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public final class MemberProber {
     public synchronized ProbeRound start(String self, Resources resources, Duration timeout) {
         if (round == null || (round.isDone() && clock.since(startedAt).compareTo(REUSE) > 0)) {
             Map<String, List<HostPort>> targets = new LinkedHashMap<>();
-            resources.list(Type.NODE).stream()
+            resources.list(CoreKinds.NODE).stream()
                     .filter(node -> node.spec().mayVote() && !node.id().equals(self))
                     .forEach(node -> targets.put(node.id(), endpoints(node.id(), node.spec())));
             round = new ProbeRound(targets, timeout, executor, clock);

@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.membership.connectivity;
 
 import dev.covey.master.platform.outbound.OutboundPolicy;
-import dev.covey.model.HostPort;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.net.HostPort;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

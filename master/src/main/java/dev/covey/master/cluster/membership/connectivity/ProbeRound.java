@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.membership.connectivity;
 
-import dev.covey.model.HostPort;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;

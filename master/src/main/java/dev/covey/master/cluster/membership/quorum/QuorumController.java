@@ -1,12 +1,11 @@
 package dev.covey.master.cluster.membership.quorum;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.cluster.OperationStatus.State;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.EffectUpdate;
@@ -61,7 +60,10 @@ public final class QuorumController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.NODE), Key.statusPrefix(Kind.NODE), Key.statusPrefix(Kind.OPERATION));
+        return Set.of(
+                Key.specPrefix(CoreKinds.NODE),
+                Key.statusPrefix(CoreKinds.NODE),
+                Key.statusPrefix(CoreKinds.OPERATION));
     }
 
     @Override
@@ -86,7 +88,7 @@ public final class QuorumController implements Controller {
             }
         }
         QuorumPolicy policy = new QuorumPolicy(
-                quorum.view(), context.resources().list(Type.NODE), successors(context), quorum::caughtUp);
+                quorum.view(), context.resources().list(CoreKinds.NODE), successors(context), quorum::caughtUp);
         ReconcilePlan plan =
                 policy.next().map(change -> begin(context, row, change)).orElseGet(() -> rest(context, row));
         return plan.withRequeueAfter(policy.isWaiting() ? OFTEN : SELDOM);
@@ -94,7 +96,7 @@ public final class QuorumController implements Controller {
 
     /** Returns the nodes that running operations are promoting to replace a master. */
     private static Set<String> successors(ReconcileContext context) {
-        return context.resources().list(Type.OPERATION).stream()
+        return context.resources().list(CoreKinds.OPERATION).stream()
                 .filter(o -> !o.spec().cancelled())
                 .filter(o -> o.status().filter(s -> s.state() == State.RUNNING).isPresent())
                 .flatMap(o -> o.spec().successor().stream())
@@ -147,7 +149,7 @@ public final class QuorumController implements Controller {
     private static String withNodeNames(ReconcileContext context, PendingQuorumChange row) {
         return Stream.of(row.description().split(" "))
                 .map(word -> context.resources()
-                        .get(Type.NODE, word)
+                        .get(CoreKinds.NODE, word)
                         .map(Resource::name)
                         .orElse(word))
                 .collect(Collectors.joining(" "));

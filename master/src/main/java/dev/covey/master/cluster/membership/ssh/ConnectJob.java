@@ -1,12 +1,12 @@
 package dev.covey.master.cluster.membership.ssh;
 
-import dev.covey.master.cluster.membership.SshConnectHandler;
+import dev.covey.master.cluster.membership.join.SshConnectHandler;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.net.HostPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,7 +70,7 @@ public final class ConnectJob implements OperationJob {
         try {
             String node = dependencies.installer().run(context, progress -> joining(context, progress, invited));
             context.resources()
-                    .get(Type.NODE, node)
+                    .get(CoreKinds.NODE, node)
                     .ifPresent(joined -> context.log("other nodes reach it at "
                             + joined.spec().bestLink().describe()));
             return node;
@@ -112,7 +112,7 @@ public final class ConnectJob implements OperationJob {
 
     private static boolean ready(JobContext context, String node) {
         return context.resources()
-                .get(Type.NODE, node)
+                .get(CoreKinds.NODE, node)
                 .flatMap(n -> n.status())
                 .filter(s -> s.state() == NodeStatus.State.READY)
                 .isPresent();

@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.membership.ssh;
 
-import dev.covey.master.cluster.membership.SshConnectHandler;
+import dev.covey.master.cluster.membership.join.SshConnectHandler;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
 import java.util.List;
 
 /** Bootstraps a new cluster on a server over SSH and links it to this one. */
@@ -54,7 +54,7 @@ public final class RemoteBootstrapJob implements OperationJob {
     @Override
     public String run(JobContext context) {
         var given = context.parameters(SshConnectHandler.Parameters.class);
-        String console = context.resources().list(Type.OWN_CLUSTER).stream()
+        String console = context.resources().list(CoreKinds.OWN_CLUSTER).stream()
                 .map(Resource::name)
                 .findFirst()
                 .orElseThrow();

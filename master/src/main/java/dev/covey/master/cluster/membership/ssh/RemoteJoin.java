@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.membership.ssh;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.model.HostLiterals;
-import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.net.HostPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;

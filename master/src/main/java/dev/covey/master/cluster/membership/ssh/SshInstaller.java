@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.membership.ssh;
 
-import dev.covey.master.cluster.membership.SshConnectHandler;
+import dev.covey.master.cluster.membership.join.SshConnectHandler;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

@@ -1,13 +1,13 @@
 package dev.covey.master.vpn.subscription.choice;
 
-import dev.covey.model.HostLiterals;
-import dev.covey.model.InboundEndpoint;
-import dev.covey.model.InboundSettings;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
 import java.util.List;
 import java.util.Optional;
 

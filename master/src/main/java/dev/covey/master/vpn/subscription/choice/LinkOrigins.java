@@ -1,13 +1,13 @@
 package dev.covey.master.vpn.subscription.choice;
 
-import dev.covey.model.HostLiterals;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.StableAddress;
-import dev.covey.model.SubscriptionUrl;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.cluster.SubscriptionUrl;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +36,8 @@ public record LinkOrigins(String primary, boolean stable, List<String> alternati
             return new LinkOrigins(published.getFirst(), true, published.subList(1, published.size()));
         }
         Optional<NodeSpec> own = resources
-                .get(Type.NODE, self)
-                .or(() -> resources.list(Type.NODE).stream()
+                .get(CoreKinds.NODE, self)
+                .or(() -> resources.list(CoreKinds.NODE).stream()
                         .filter(node -> node.spec().master() && !isLost(node))
                         .findFirst())
                 .map(Resource::spec);

@@ -1,6 +1,6 @@
 package dev.covey.master.vpn.subscription.choice;
 
-import dev.covey.model.RouteSpec;
+import dev.covey.model.vpn.RouteSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -3,7 +3,8 @@ package dev.covey.master.vpn.subscription.choice;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.CommitCondition;
@@ -24,14 +25,14 @@ public final class RoutingSnapshotCache {
 
     /** The key prefixes that the topology depends on. */
     private static final List<String> SOURCES = List.of(
-            Key.specPrefix(Kind.CLUSTER),
-            Key.specPrefix(Kind.NODE),
-            Key.statusPrefix(Kind.NODE),
-            Key.specPrefix(Kind.INBOUND),
-            Key.statusPrefix(Kind.INBOUND),
-            Key.specPrefix(Kind.SPLIT_LIST),
+            Key.specPrefix(CoreKinds.CLUSTER),
+            Key.specPrefix(CoreKinds.NODE),
+            Key.statusPrefix(CoreKinds.NODE),
+            Key.specPrefix(VpnKinds.INBOUND),
+            Key.statusPrefix(VpnKinds.INBOUND),
+            Key.specPrefix(VpnKinds.SPLIT_LIST),
             SplitRouting.DOWNLOADS,
-            Key.specPrefix(Kind.ROUTE));
+            Key.specPrefix(VpnKinds.ROUTE));
 
     private final ClusterMetrics metrics;
     private final Clock clock;

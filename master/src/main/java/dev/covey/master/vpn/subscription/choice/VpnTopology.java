@@ -1,14 +1,15 @@
 package dev.covey.master.vpn.subscription.choice;
 
 import dev.covey.master.vpn.split.SplitRouting;
-import dev.covey.model.ClusterStatus;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundStatus;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -46,16 +47,16 @@ public record VpnTopology(
      */
     public static VpnTopology of(Resources resources, String self) {
         Map<String, Resource<NodeSpec, NodeStatus>> nodes = new HashMap<>();
-        resources.list(Type.NODE).forEach(node -> nodes.put(node.id(), node));
+        resources.list(CoreKinds.NODE).forEach(node -> nodes.put(node.id(), node));
         Map<String, List<InboundCandidate>> byRoute = new HashMap<>();
-        for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
+        for (Resource<InboundSpec, InboundStatus> inbound : resources.list(VpnKinds.INBOUND)) {
             Resource<NodeSpec, NodeStatus> node = nodes.get(inbound.spec().node());
             if (node != null) {
                 byRoute.computeIfAbsent(inbound.spec().route(), _ -> new ArrayList<>())
                         .add(InboundCandidate.of(inbound, node));
             }
         }
-        List<RoutePool> pools = resources.list(Type.ROUTE).stream()
+        List<RoutePool> pools = resources.list(VpnKinds.ROUTE).stream()
                 .map(r -> RoutePool.of(r.id(), r.name(), r.spec().algorithm(), byRoute.getOrDefault(r.id(), List.of())))
                 .sorted(Comparator.comparing(RoutePool::name).thenComparing(RoutePool::route))
                 .toList();

@@ -2,8 +2,8 @@ package dev.covey.master.vpn.subscription.format;
 
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
-import dev.covey.model.InboundEndpoint;
-import dev.covey.model.WayIn;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.WayIn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

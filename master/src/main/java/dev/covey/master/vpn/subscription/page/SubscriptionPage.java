@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.page;
 
+import dev.covey.master.platform.qr.QrSvg;
 import dev.covey.master.vpn.subscription.format.ShareLinks;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.AmountFormatter;
@@ -7,8 +8,7 @@ import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
-import dev.covey.master.vpn.subscription.qr.QrSvg;
-import dev.covey.model.UserStatus.State;
+import dev.covey.model.vpn.UserStatus.State;
 import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

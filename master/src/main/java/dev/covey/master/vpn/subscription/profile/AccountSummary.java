@@ -1,8 +1,8 @@
 package dev.covey.master.vpn.subscription.profile;
 
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.model.UserSpec;
-import dev.covey.model.UserStatus.State;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus.State;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.covey.master.vpn.subscription.profile;
 
-import dev.covey.model.InboundEndpoint;
-import dev.covey.model.VpnAccount;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.VpnAccount;
 
 /** One item in the server list of a user's VPN app: a server or a notice. */
 public sealed interface ProfileEntry {

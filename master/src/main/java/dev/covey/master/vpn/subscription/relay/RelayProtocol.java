@@ -2,8 +2,8 @@ package dev.covey.master.vpn.subscription.relay;
 
 import dev.covey.master.vpn.split.DestinationSet;
 import dev.covey.master.vpn.subscription.SubscriptionClient;
-import dev.covey.model.AcmeSettings;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.cluster.AcmeSettings;
 import java.util.List;
 import java.util.Optional;
 

@@ -8,8 +8,7 @@ import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupReply;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupRequest;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
-import dev.covey.model.Type;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.StoreView;
@@ -37,7 +36,7 @@ public record RelayResponder(SubscriptionService subscriptions) {
         StoreView view = resources.view();
         boolean unchanged = request.since() > 0
                 && request.since() <= view.revision()
-                && view.holds(new CommitCondition.PrefixUnchanged(Key.specPrefix(Kind.USER), request.since()));
+                && view.holds(new CommitCondition.PrefixUnchanged(Key.specPrefix(VpnKinds.USER), request.since()));
         List<String> invalid = request.hashes().stream()
                 .filter(hash -> !isValid(resources, hash))
                 .toList();
@@ -47,7 +46,7 @@ public record RelayResponder(SubscriptionService subscriptions) {
     private static boolean isValid(Resources resources, String hash) {
         return SecretIndex.SUBSCRIPTION
                 .id(resources.view(), hash)
-                .flatMap(id -> resources.get(Type.USER, id))
+                .flatMap(id -> resources.get(VpnKinds.USER, id))
                 .filter(user -> user.spec().settings().enabled()
                         && user.spec().subscriptionHash().equals(hash))
                 .isPresent();

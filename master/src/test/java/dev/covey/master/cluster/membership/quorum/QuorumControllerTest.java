@@ -2,15 +2,14 @@ package dev.covey.master.cluster.membership.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.HostPort;
-import dev.covey.model.Kind;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Type;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.net.HostPort;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.PeerSpec;
@@ -97,7 +96,7 @@ class QuorumControllerTest {
 
     private void node(String id, NodeRole role) {
         bench.seed.node(id, role);
-        bench.seed.status(Kind.NODE, id, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
+        bench.seed.status(CoreKinds.NODE, id, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
         bench.settle();
     }
 
@@ -146,11 +145,11 @@ class QuorumControllerTest {
     void aSlowLearnerIsPromotedAfterAFastOne() {
         learner("m2");
         bench.seed.status(
-                Kind.NODE,
+                CoreKinds.NODE,
                 "m2",
                 new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "It is throttled.", "", List.of()));
         learner("m3");
-        var nodes = new Resources(bench.store.view()).list(Type.NODE);
+        var nodes = new Resources(bench.store.view()).list(CoreKinds.NODE);
         assertThat(new QuorumPolicy(group.view(), nodes, Set.of(), group::caughtUp).next())
                 .contains(new QuorumChange.Promote(List.of("m3", "m2")));
     }
@@ -158,7 +157,8 @@ class QuorumControllerTest {
     @Test
     void anObserverNeverGetsAVote() {
         learner("an-observer");
-        bench.seed.change(Type.NODE, "an-observer", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
+        bench.seed.change(
+                CoreKinds.NODE, "an-observer", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
         learner("m2");
         bench.pass(Duration.ofMinutes(1));
         assertThat(asked()).noneMatch(change -> change.startsWith("promote"));
@@ -238,7 +238,9 @@ class QuorumControllerTest {
 
         bench.seed.create("o", OperationSpec.of(OperationSpec.MASTER_SWAP, "", "a", OperationSpec.swap("m2", "m1")));
         bench.seed.status(
-                Kind.OPERATION, "o", new OperationStatus(OperationStatus.State.RUNNING, 1, List.of(), List.of(), ""));
+                CoreKinds.OPERATION,
+                "o",
+                new OperationStatus(OperationStatus.State.RUNNING, 1, List.of(), List.of(), ""));
         bench.pass(Duration.ofSeconds(5));
         assertThat(asked()).endsWith("promote m2");
     }
@@ -248,7 +250,7 @@ class QuorumControllerTest {
         learner("m2");
         learner("m3");
         int before = bench.started.size();
-        bench.seed.delete(Type.NODE, "m3");
+        bench.seed.delete(CoreKinds.NODE, "m3");
         bench.settle();
 
         assertThat(asked().subList(before, asked().size())).contains("remove m3");
@@ -260,7 +262,7 @@ class QuorumControllerTest {
             learner(id);
             group.set(id, VotingRole.VOTER, at(id));
         }
-        bench.seed.change(Type.NODE, "m1", n -> n.withRoles(Set.of(NodeRole.WORKER)));
+        bench.seed.change(CoreKinds.NODE, "m1", n -> n.withRoles(Set.of(NodeRole.WORKER)));
         bench.settle();
 
         assertThat(asked().getLast()).startsWith("hand over to m");
@@ -279,7 +281,7 @@ class QuorumControllerTest {
         }
 
         assertThat(asked()).hasSizeGreaterThanOrEqualTo(3).containsOnly("admit m2");
-        assertThat(bench.resources().list(Type.EVENT))
+        assertThat(bench.resources().list(CoreKinds.EVENT))
                 .extracting(e -> e.spec().reason())
                 .containsExactly("quorum_change_failed");
     }
@@ -303,7 +305,7 @@ class QuorumControllerTest {
         assertThat(asked()).doesNotContain("remove m2");
 
         group.members.remove("m3");
-        bench.seed.delete(Type.NODE, "m3");
+        bench.seed.delete(CoreKinds.NODE, "m3");
         bench.pass(Duration.ofSeconds(11));
         assertThat(asked()).endsWith("remove m2");
     }

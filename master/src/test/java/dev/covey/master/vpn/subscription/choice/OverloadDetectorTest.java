@@ -2,8 +2,8 @@ package dev.covey.master.vpn.subscription.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.InboundEndpoint;
-import dev.covey.model.RouteSpec.Algorithm;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.RouteSpec.Algorithm;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
-import dev.covey.model.InboundEndpoint;
+import dev.covey.model.vpn.InboundEndpoint;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

@@ -9,18 +9,18 @@ import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.master.vpn.subscription.SubscriptionResponse;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupRequest;
-import dev.covey.model.ExposureSettings;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.RouteSpec;
-import dev.covey.model.SplitListSpec;
-import dev.covey.model.SplitMode;
-import dev.covey.model.StableAddress;
-import dev.covey.model.Type;
-import dev.covey.model.UserSettings;
-import dev.covey.model.VirtualIp;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.ExposureSettings;
+import dev.covey.model.cluster.StableAddress;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.net.VirtualIp;
+import dev.covey.model.vpn.RouteSpec;
+import dev.covey.model.vpn.SplitListSpec;
+import dev.covey.model.vpn.SplitMode;
+import dev.covey.model.vpn.UserSettings;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
@@ -195,13 +195,13 @@ final class SubscriptionRelayTest {
     void linksAndRedirectHeadersUseOnlyANamedStableAddress() {
         assertThat(get(1, Optional.empty()).headers()).doesNotContainKey("New-Url");
         StableAddress virtualIp = StableAddress.NONE.withVirtualIp(Optional.of(new VirtualIp("192.0.2.9", "eth0")));
-        fixture.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(virtualIp));
+        fixture.seed.change(CoreKinds.OWN_CLUSTER, "village", cluster -> cluster.with(virtualIp));
         assertThat(link()).as("the certificate is for the name").startsWith("https://m1.example:8443/");
         setPublicAddress("m1", "192.0.2.1");
         assertThat(link()).startsWith("https://192.0.2.9:8443/sub/");
 
         StableAddress named = virtualIp.withBalancer(Optional.of(new HostPort("vpn.example", 443)));
-        fixture.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(named));
+        fixture.seed.change(CoreKinds.OWN_CLUSTER, "village", cluster -> cluster.with(named));
         assertThat(link()).startsWith("https://vpn.example/sub/");
         assertThat(get(1, Optional.empty()).headers())
                 .containsEntry("New-Url", link())
@@ -226,7 +226,7 @@ final class SubscriptionRelayTest {
     void onlyPublishedUrlsAreHandedOut() {
         var published = new ExposureSettings(
                 List.of("https://cdn.example/a/b/", "https://[2001:db8::1]:2053"), 0, List.of(), List.of());
-        fixture.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.withExposure(published));
+        fixture.seed.change(CoreKinds.OWN_CLUSTER, "village", cluster -> cluster.withExposure(published));
         String first = "https://cdn.example/a/b/" + SubscriptionFixture.token(1);
         String second = "https://[2001:db8::1]:2053/" + SubscriptionFixture.token(1);
 
@@ -305,6 +305,6 @@ final class SubscriptionRelayTest {
 
     private void setPublicAddress(String id, String host) {
         fixture.seed.change(
-                Type.NODE, id, node -> Json.read(Json.tree(node).put("publicAddress", host), NodeSpec.class));
+                CoreKinds.NODE, id, node -> Json.read(Json.tree(node).put("publicAddress", host), NodeSpec.class));
     }
 }

@@ -1,0 +1,237 @@
+package dev.covey.e2e.acceptance.guests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.e2e.acceptance.ClassCluster;
+import dev.covey.e2e.acceptance.GuestLab;
+import dev.covey.e2e.acceptance.VpnTestCluster;
+import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.RunningProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
+
+/** Containers keep data in volumes, change their settings, and move; pools are shared. */
+@Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class GuestVolumesTest {
+
+    /** It ends at SIGTERM, as a well-behaved service does. */
+    private static final String SERVICE = " -- /bin/sh -c 'trap exit TERM; while :; do sleep 0.2; done'";
+
+    /** All test hosts have the machine's /dev, so a folder there stands in for NFS. */
+    static final class SharedMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context) throws IOException {
+            return Files.createTempDirectory(Path.of("/dev/shm"), "covey-pool");
+        }
+    }
+
+    /** Static, so that it is deleted after the lab has closed. */
+    @TempDir(factory = SharedMemory.class)
+    @SuppressWarnings("NullAway.Init") // set by JUnit
+    static Path directory;
+
+    private static List<LabHost> workers = List.of();
+
+    @RegisterExtension
+    static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<>(machines -> {
+        GuestLab lab = GuestLab.underSystemd(machines);
+        workers = lab.workers("two");
+        fillAPool(lab);
+        return lab;
+    });
+
+    @Test
+    @Order(7)
+    void aFullPoolCausesAWarning() {
+        GuestLab lab = CLUSTER.get();
+        VpnTestCluster.until(
+                "the full pool is a warning",
+                () -> lab.api("nodes/master").toString().contains("/srv/small is over 90% full"));
+    }
+
+    private static void fillAPool(GuestLab lab) {
+        lab.master.run("mkdir /srv/small && mount -t tmpfs -o size=10M small /srv/small");
+        lab.covey("pool create small --driver directory --source /srv/small --on master");
+        lab.covey("volume create sparse --size 1G --pool small --on master");
+        lab.master.run("fallocate -l 9500K /srv/small/other");
+    }
+
+    @Test
+    @Order(1)
+    void aVolumeIsLimitedToItsSizeAndGrows() {
+        GuestLab lab = CLUSTER.get();
+        // Like the images of databases, it declares a directory as a volume of the engine's own.
+        lab.master.run("podman import -q -c 'VOLUME /var/db' -c 'ENV PATH=/bin' -c 'ENV FROM_IMAGE=yes'"
+                + " /root/web.tar db && podman save -q -o /root/db.tar db && podman rmi db");
+        lab.covey("image import db /root/db.tar");
+        lab.covey("volume create data --size 300M --on master");
+        assertThat(lab.refused("instance create bad --image db --volume data")).contains("where the container mounts");
+        assertThat(lab.refused("instance create bad --image db --volume data:/data --class" + " replica"))
+                .contains("keep or singleton");
+        lab.covey("instance create app --image db --memory 64M --volume data:/data --env OLD=1" + SERVICE);
+        assertThat(lab.refused("instance create bad --image db --volume data:/data"))
+                .contains("is attached to instance 'app'");
+        assertThat(lab.exec("app", "cat /proc/1/uid_map")).contains("1610612736");
+        assertThat(lab.exec("app", "busybox stat -c %u:%g /data"))
+                .as("its root owns what root owns on the disk")
+                .isEqualTo("0:0");
+        assertThat(lab.exec("app", "busybox fallocate -l 400M /data/big 2>&1 || :"))
+                .contains("No space left");
+        assertThat(lab.refused("volume detach data")).contains("covey instance stop app");
+        lab.covey("volume update data --size 600M");
+        lab.awaitExec("app", "busybox fallocate -l 400M /data/big && busybox rm /data/big");
+    }
+
+    @Test
+    @Order(2)
+    void aVolumeRollsBackToASnapshot() {
+        GuestLab lab = CLUSTER.get();
+        lab.exec("app", "echo before >/data/file");
+        lab.covey("volume snapshot data good");
+        lab.exec("app", "echo after >/data/file");
+        lab.covey("instance stop app");
+        lab.covey("volume rollback data good --yes");
+        lab.covey("instance start app");
+        assertThat(lab.exec("app", "cat /data/file")).isEqualTo("before");
+    }
+
+    @Test
+    @Order(3)
+    void aFrozenVolumeThawsWithoutTheAgent() {
+        GuestLab lab = CLUSTER.get();
+        String write = "podman exec covey-%s sh -c 'echo >>/data/writes'"
+                .formatted(lab.api("instances/app").path("id").asString());
+        lab.exec("app", "busybox yes | busybox head -c 250m >/data/big"); // makes the freeze last
+
+        lab.duringFreeze("data", "kill -STOP $pid");
+        lab.master.run(write + "; kill -CONT $(cat /var/lib/covey/run/ready)");
+        lab.assertNoSnapshot("data");
+
+        lab.duringFreeze("data", "systemctl kill -s KILL covey; systemctl stop covey");
+        lab.master.run(write + "; systemctl start covey");
+        lab.awaitExec("app", "busybox rm -f /data/big");
+    }
+
+    @Test
+    @Order(4)
+    void aContainerThatRanOutOfMemoryReportsIt() {
+        GuestLab lab = CLUSTER.get();
+        lab.covey("instance create hog --image web --memory 32M --restart-policy never --node master"
+                + " -- /bin/sh -c 'until [ -e /go ]; do sleep 1; done; busybox rm /go; x=x;"
+                + " while :; do x=$x$x; done'");
+        lab.exec("hog", ": >/go");
+        lab.awaitState("hog", "Stopped");
+        String why = "It ran out of memory and was killed at its limit of 32 MiB (exit code 137).";
+        assertThat(lab.covey("instance list")).contains(why, "outOfMemory (137)");
+        assertThat(lab.api("events").toString()).contains("Instance 'hog' has ended. " + why);
+        lab.covey("instance start hog");
+        assertThat(lab.covey("instance show hog")).contains("Running", why);
+        lab.covey("instance delete hog --yes");
+    }
+
+    @Test
+    @Order(5)
+    void anUpdatedContainerKeepsItsFiles() {
+        GuestLab lab = CLUSTER.get();
+        lab.exec("app", "echo own >/own; echo rows >/var/db/table");
+        assertThat(lab.covey("instance update app --cpu 0.5 --memory 128M")).doesNotContain("After restart");
+        assertThat(lab.exec(
+                        "app",
+                        "cat /sys/fs/cgroup/memory/memory.limit_in_bytes" + " /sys/fs/cgroup/cpu/cpu.cfs_quota_us"))
+                .isEqualTo("134217728\n50000");
+        assertThat(lab.covey("instance update app --env NEW=2 --unset-env OLD --port 8080:80"))
+                .contains("After restart: environment, ports");
+        assertThat(lab.exec("app", "echo $OLD-$NEW")).isEqualTo("1-");
+        lab.covey("instance rename app shop");
+        assertThat(lab.covey("instance update shop --restart now")).doesNotContain("After restart");
+        assertThat(lab.exec("shop", "echo $OLD-$NEW-$FROM_IMAGE; hostname; cat /own /var/db/table" + " /data/file"))
+                .isEqualTo("-2-yes\nshop\nown\nrows\nbefore");
+    }
+
+    @Test
+    @Order(6)
+    void aContainerMigratesWithItsVolume() {
+        GuestLab lab = CLUSTER.get();
+        LabHost two = workers.getFirst();
+        assertThat(lab.refused("instance migrate shop two --max-pause 1s")).contains("It was not stopped");
+        try (RunningProcess _ = two.start("squatter", "busybox httpd -f -p 8080")) {
+            assertThat(lab.refused("instance migrate shop two")).contains("could not start it");
+        }
+        assertThat(lab.workerOf("shop")).isEqualTo("master");
+        lab.awaitExec("shop", "echo last >/data/file");
+        lab.awaitState("shop", "Running");
+        String log = lab.covey("instance migrate shop two");
+        System.out.println(log);
+        assertThat(log).contains("Expect a pause of about", "checksums match");
+        assertThat(lab.exec("shop", "echo $NEW-$FROM_IMAGE; cat /own /var/db/table /data/file"))
+                .isEqualTo("2-yes\nown\nrows\nlast");
+        assertThat(lab.api("volumes/data").at("/status/nodeName").asString()).isEqualTo("two");
+    }
+
+    @Test
+    @Order(8)
+    void aVolumeOutlivesItsInstance() {
+        GuestLab lab = CLUSTER.get();
+        assertThat(lab.refused("instance update shop --image web")).contains("--yes", "is replaced by the new image");
+        lab.covey("instance update shop --image web --yes --restart now");
+        assertThat(lab.exec("shop", "[ ! -e /own ] && cat /data/file")).isEqualTo("last");
+        lab.covey("instance delete shop --yes");
+        assertThat(lab.refused("node remove two --yes")).contains("Node 'two' still has volumes");
+        assertThat(lab.covey("instance create heir --image web --volume data:/srv" + SERVICE))
+                .contains("on 'two'");
+        assertThat(lab.exec("heir", "cat /srv/file")).isEqualTo("last");
+        VpnTestCluster.until(
+                "the first worker has deleted its copy",
+                () -> GuestLab.disks(lab.master).isEmpty());
+    }
+
+    @Test
+    @Order(9)
+    void aGuestOnASharedPoolMigratesAndFailsOver() {
+        GuestLab lab = CLUSTER.get();
+        LabHost two = workers.getFirst();
+        Stream.of(lab.master, two).forEach(host -> host.run("mkdir /srv/local"));
+        assertThat(lab.refused("pool create nas --driver shared --source /srv/local --on" + " master,two"))
+                .contains("Worker 'two' cannot use the pool", "is mounted");
+        assertThat(lab.covey("pool create nas --driver shared --source " + directory))
+                .contains("on 2 workers");
+        lab.covey("instance create vm %s --pool nas --node master".formatted(GuestLab.TINY));
+        lab.awaitBoot("vm");
+        String boot = lab.exec("vm", "echo shared >/data/file; sync; cat /proc/sys/kernel/random/boot_id");
+        lab.covey("instance migrate vm two");
+        assertThat(lab.exec(
+                        "vm", "echo 3 >/proc/sys/vm/drop_caches; cat /data/file" + " /proc/sys/kernel/random/boot_id"))
+                .isEqualTo("shared\n" + boot);
+        assertThat(lab.master.tried(
+                        Duration.ofSeconds(20), "qemu-io -f raw -c 'read 0 512' %s/*/*-0".formatted(directory)))
+                .as("a second writer")
+                .contains("lock");
+        lab.covey("instance update vm --node= --shutdown-timeout 1s");
+        lab.covey("instance stop vm");
+        lab.covey("instance update vm --class singleton");
+        lab.covey("instance start vm");
+        two.powerOff();
+        VpnTestCluster.until(
+                "it fails over without a replica", () -> lab.workerOf("vm").equals("master"));
+        assertThat(lab.awaitExec("vm", "cat /data/file")).isEqualTo("shared");
+        assertThat(lab.refused("pool delete nas")).contains("vm-root");
+        lab.covey("instance delete vm --yes");
+        VpnTestCluster.until("the pool is empty", () -> lab.machines.exit(lab.master, "pool delete nas") == 0);
+        assertThat(lab.master.run("find %s -type f".formatted(directory))).isBlank();
+    }
+}

@@ -1,0 +1,104 @@
+package dev.covey.e2e.acceptance.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.e2e.acceptance.PrintedTable;
+import dev.covey.e2e.acceptance.TestMachines;
+import dev.covey.e2e.acceptance.UpgradeLab;
+import dev.covey.e2e.acceptance.VpnTestCluster;
+import dev.covey.e2e.lab.LabHost;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster upgrades itself to copies of the built program that have other version numbers. */
+@Tag("acceptance")
+public final class UpgradeTest {
+    private static final String BREAK_SERVER = "sed -i '2i [ \"$1\" != server ] || { echo broken; exit 1; }' bin/covey";
+
+    @Test
+    void aBrokenReleaseRollsBackAndAGoodOneSurvivesTheHandover(@TempDir Path folder) {
+        TestMachines.play(machines -> threeMasters(machines, new UpgradeLab(machines, folder)));
+    }
+
+    private static void threeMasters(TestMachines machines, UpgradeLab lab) {
+        Path first = lab.release("0.1.0", "");
+        lab.release("0.1.1", BREAK_SERVER);
+        lab.release("0.2.0", "");
+        LabHost a = machines.host("a", 1);
+        LabHost b = machines.host("b", 2);
+        LabHost c = machines.host("c", 3);
+        List.of(a, b, c).forEach(host -> lab.install(host, first));
+        lab.create(a);
+        lab.join(b, "master");
+        lab.join(c, "master");
+        lab.awaitThreeVotes();
+        // A busy machine may elect another master at any time.
+        List.of(a, b, c).forEach(lab::offerReleases);
+        assertThat(TestMachines.asked(a, "upgrade").has("next"))
+                .as("a new cluster has a level to reach")
+                .isFalse();
+
+        assertThat(lab.refused(a, "covey upgrade --from /srv/covey-0.1.1 --node-timeout 10s"))
+                .contains("so the node returned to 0.1.0")
+                .containsOnlyOnce("restarting");
+        lab.awaitVersions("0.1.0", "0.1.0", "0.1.0");
+        lab.awaitThreeVotes();
+
+        PrintedTable.assertFilled(lab.run(a, "covey upgrade --from /srv/covey-0.1.1 --plan"));
+        lab.runDocumented(a, "--plan");
+        lab.awaitVersions("0.2.0", "0.2.0", "0.2.0");
+        assertThat(TestMachines.asked(a, "operations").toString()).contains("taken over");
+        assertThat(c.run("ls -d /opt/covey-*").lines()).as("kept versions").hasSize(2);
+
+        lab.run(a, "covey upgrade --back --node c");
+        lab.awaitVersions("0.2.0", "0.2.0", "0.1.0");
+
+        c.run("kill $(cat /var/lib/covey/run/supervisor.pid)");
+        VpnTestCluster.until(
+                "one master is down",
+                () -> TestMachines.asked(a, "masters").at("/quorum/reached").asInt() == 2);
+        assertThat(lab.refused(a, "covey upgrade --back")).contains("without losing quorum");
+        assertThat(lab.refused(b, "covey upgrade local --back")).contains("'c' is unreachable");
+    }
+
+    @Test
+    @Tag("long")
+    void aSingleMasterFromADebianPackageUpgradesFromAptAndIsRepairedByHand(@TempDir Path folder) {
+        TestMachines.play(machines -> singleMaster(machines, new UpgradeLab(machines, folder)));
+    }
+
+    private static void singleMaster(TestMachines machines, UpgradeLab lab) {
+        lab.release("0.1.0", UpgradeLab.COPY_LIBRARIES);
+        lab.release("0.1.1", UpgradeLab.COPY_LIBRARIES + BREAK_SERVER);
+        lab.release("0.2.0", UpgradeLab.COPY_LIBRARIES);
+        lab.signer.run("""
+                for v in 0.1.0 0.1.1 0.2.0; do make_deb covey-$v $(machine) $v; done
+                mkdir -p apt/pool; mv covey-*/*.deb apt/pool
+                """);
+        lab.signer.publishApt("Origin: test");
+        LabHost host = machines.host("single", 1);
+        host.startSystemd();
+        lab.offerReleases(host);
+        lab.run(host, "cp -r %s/apt . && dpkg --unpack apt/pool/covey_0.1.0_*".formatted(lab.signer.folder()));
+        lab.create(host);
+
+        assertThat(lab.refused(
+                        host, "covey upgrade --from 'deb /srv/apt stable main' --to 0.1.1" + " --node-timeout 10s"))
+                .contains("so the node returned to 0.1.0");
+        // The new version gets class caches if the running one has any.
+        lab.run(host, "mkdir -p /opt/covey/cache && touch /opt/covey/cache/server.aot");
+        lab.run(host, "covey upgrade && rm /opt/covey.previous/cache/server.aot");
+        lab.awaitVersions("0.2.0");
+        assertThat(lab.run(host, "covey --version; ls /opt/covey/cache")).contains("0.2.0", "server.aot");
+
+        lab.run(host, "cd /opt/covey && " + BREAK_SERVER);
+        // systemctl fails only if the program has exited before systemd notices its start.
+        lab.run(host, "systemctl restart covey || true");
+        assertThat(lab.refused(host, "covey upgrade local --back")).contains("--force");
+        lab.runDocumented(host, "--force");
+        lab.awaitVersions("0.1.0");
+    }
+}

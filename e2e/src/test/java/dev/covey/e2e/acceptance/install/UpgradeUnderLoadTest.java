@@ -1,0 +1,158 @@
+package dev.covey.e2e.acceptance.install;
+
+import static dev.covey.e2e.acceptance.VpnTestCluster.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.e2e.acceptance.CountingWriter;
+import dev.covey.e2e.acceptance.TestMachines;
+import dev.covey.e2e.acceptance.TrafficClient;
+import dev.covey.e2e.acceptance.TrafficLab;
+import dev.covey.e2e.acceptance.UpgradeLab;
+import dev.covey.e2e.lab.BuiltProgram;
+import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.node.bundle.PackageBuilder;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.task.TaskRunner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three masters and two workers go to a later build of this checkout and back, while clients write, download through
+ * the VPN and send HTTP requests.
+ */
+@Tag("acceptance")
+final class UpgradeUnderLoadTest {
+    @Test
+    void anUpgradeUnderLoadLosesNothingAndDropsNoConnection(@TempDir Path folder) {
+        TestMachines.needPodman();
+        TestMachines.play(machines -> new Run(machines, folder).play(Run::allNodes));
+    }
+
+    @Test
+    @Tag("long")
+    void soDoesAnUpgradeOfEachNodeByHand(@TempDir Path folder) {
+        TestMachines.needPodman();
+        TestMachines.play(machines -> new Run(machines, folder).play(Run::nodeByNode));
+    }
+
+    private static final class Run {
+        private final TestMachines machines;
+        private final UpgradeLab lab;
+        private final Path first;
+        private final TrafficLab cluster;
+        private final LabHost master;
+        private final List<LabHost> masters;
+        private final List<LabHost> nodes;
+
+        Run(TestMachines machines, Path folder) {
+            this.machines = machines;
+            lab = new UpgradeLab(machines, folder);
+            first = new PackageBuilder(BuiltProgram.home(), folder).tarball().file();
+            // Copies of the daemons make this a package of many chunks.
+            lab.release(
+                    "0.2.0",
+                    UpgradeLab.COPY_LIBRARIES + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
+            master = machines.host("master", 1);
+            cluster = new TrafficLab(machines, () -> master, List.of(machines.host("one", 2), machines.host("two", 3)));
+            masters = List.of(master, machines.host("second", 5), machines.host("third", 6));
+            nodes = Stream.concat(masters.stream(), cluster.workers.stream()).toList();
+        }
+
+        void play(BiConsumer<Run, CountingWriter> upgradeAndBack) {
+            start();
+            CountingWriter writer =
+                    new CountingWriter(masters, machines.value(master, "token create writer --role admin"));
+            RunningProcess traffic = machines.startClass(cluster.client, TrafficClient.class, "");
+            until(
+                    "traffic flows",
+                    () -> traffic.output().contains("xray ok")
+                            && traffic.output().contains("sing-box ok"));
+            List<String> daemons = daemons();
+            try (TaskRunner tasks = new TaskRunner("writer")) {
+                var _ = tasks.every(Duration.ofMillis(200), writer::step);
+                step("0.1.0", writer, () -> {});
+                upgradeAndBack.accept(this, writer);
+            }
+            assertThat(daemons()).as("the daemons' process ids").isEqualTo(daemons);
+            verify(traffic);
+            lab.install(cluster.client, lab.release("0.0.9", ""));
+            assertThat(lab.refused(cluster.client, "covey join " + machines.value(master, "join-info --role worker")))
+                    .contains("feature level 1");
+        }
+
+        private void allNodes(CountingWriter writer) {
+            cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
+            step("0.2.0", writer, () -> lab.runDocumented(master, "--plan"));
+            step("0.1.0", writer, () -> lab.runDocumented(master, "upgrade --back"));
+        }
+
+        private void nodeByNode(CountingWriter writer) {
+            step("0.2.0", writer, () -> eachNode("upgrade local --from"));
+            step("0.1.0", writer, () -> eachNode("upgrade local --back"));
+        }
+
+        private void start() {
+            masters.getLast().startSystemd();
+            cluster.workers.getFirst().startSystemd();
+            nodes.forEach(host -> lab.install(host, first));
+            nodes.forEach(lab::offerReleases);
+            lab.create(master);
+            masters.stream().skip(1).forEach(host -> lab.join(host, "master"));
+            masters.stream().skip(1).forEach(host -> cluster.covey("node drain " + host.name()));
+            cluster.workers.forEach(TrafficLab::prepare);
+            cluster.workers.forEach(host -> lab.join(host, "worker"));
+            lab.awaitThreeVotes();
+            cluster.deploy(cluster.workers);
+            cluster.startApps(cluster.workers);
+            // Clients keep using every load balancer, also while its agent is away.
+            until("both load balancers serve", () -> cluster.offeredBalancers().size() == 2);
+            SecretFile.write(
+                    cluster.client.path(TrafficClient.BALANCERS), String.join("\n", cluster.offeredBalancers()));
+        }
+
+        private void eachNode(String command) {
+            LabHost active = lab.active();
+            nodes.stream()
+                    .sorted(Comparator.comparing(active::equals))
+                    .forEach(host -> lab.runDocumented(host, command));
+        }
+
+        private void step(String version, CountingWriter writer, Runnable change) {
+            long begun = System.nanoTime();
+            change.run();
+            lab.awaitVersions(version, version, version, version, version);
+            long writes = writer.acknowledged();
+            until("writes continue", () -> writer.acknowledged() > writes);
+            masters.forEach(writer::verify);
+            System.out.printf(
+                    "at %s after %d s, %d writes so far%n",
+                    version, Duration.ofNanos(System.nanoTime() - begun).toSeconds(), writer.acknowledged());
+        }
+
+        private List<String> daemons() {
+            String command = "pgrep -f '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon'";
+            return cluster.workers.stream().map(worker -> worker.run(command)).toList();
+        }
+
+        private void verify(RunningProcess traffic) {
+            cluster.stop(traffic);
+            assertThat(traffic.output().lines().filter(line -> !line.endsWith(" ok")))
+                    .as(cluster::logs)
+                    .isEmpty();
+            System.out.println(
+                    traffic.output().lines().collect(Collectors.groupingBy(line -> line, Collectors.counting())));
+            until("all bytes are counted", () -> cluster.bytesCounted() >= cluster.bytesServed());
+            System.out.printf("bytes served %,d, counted %,d%n", cluster.bytesServed(), cluster.bytesCounted());
+            assertThat(cluster.bytesCounted()).isEqualTo(cluster.bytesServed());
+        }
+    }
+}

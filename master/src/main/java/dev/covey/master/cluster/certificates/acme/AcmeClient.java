@@ -1,0 +1,154 @@
+package dev.covey.master.cluster.certificates.acme;
+
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.AcmeSettings;
+import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.PemCodec;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import org.shredzone.acme4j.Account;
+import org.shredzone.acme4j.AccountBuilder;
+import org.shredzone.acme4j.Authorization;
+import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.Problem;
+import org.shredzone.acme4j.Session;
+import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.toolbox.JoseUtils;
+
+/**
+ * Orders certificates from an ACME server with one account. Port 80 of each name must answer any HTTP-01 token with the
+ * token, a dot and the account's {@link #thumbprint} (RFC 8555, 8.3). Blocks for minutes; for one thread.
+ */
+public final class AcmeClient {
+
+    /** Timeout for each step on the ACME server. */
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(3);
+
+    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
+
+    private final AcmeSettings settings;
+    private final P256Key account;
+
+    /** Creates a client; the first order registers the account. */
+    public AcmeClient(AcmeSettings settings, P256Key account) {
+        this.settings = settings;
+        this.account = account;
+    }
+
+    /** An issued certificate chain in PEM, with its private key. */
+    public record Issued(String chain, P256Key key) {}
+
+    /** Returns the thumbprint of an account's key (RFC 7638). */
+    public static String thumbprint(P256Key account) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(JoseUtils.thumbprint(account.publicKey()));
+    }
+
+    /** Orders a certificate for these domain names, with a new key. */
+    public Issued order(List<String> names) throws InterruptedException {
+        Order order = place(names);
+        validate(order);
+        return fetch(order);
+    }
+
+    private Order place(List<String> names) {
+        try {
+            Session session = new Session(settings.directory());
+            session.networkSettings().setTimeout(ANSWERED_WITHIN);
+            session.networkSettings().setProxySelector(new CheckingSelector());
+            AccountBuilder builder =
+                    new AccountBuilder().agreeToTermsOfService().useKeyPair(pair(account));
+            String email = settings.email();
+            Account registered = (email.isEmpty() ? builder : builder.addEmail(email)).create(session);
+            // An earlier order may have registered the account without this address.
+            if (!email.isEmpty() && !registered.getContacts().contains(URI.create("mailto:" + email))) {
+                registered.modify().addEmail(email).commit();
+            }
+            return registered.newOrder().domains(names).create();
+        } catch (AcmeException | IllegalArgumentException e) {
+            throw failed("to accept the order", String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void validate(Order order) throws InterruptedException {
+        List<Authorization> open = order.getAuthorizations().stream()
+                .filter(each -> each.getStatus() == Status.PENDING)
+                .toList();
+        try {
+            for (Authorization each : open) {
+                challenge(each).trigger();
+            }
+            for (Authorization each : open) {
+                if (each.waitForCompletion(STEP_TIMEOUT) != Status.VALID) {
+                    throw failed(
+                            "to get an answer at http://%s/"
+                                    .formatted(each.getIdentifier().getDomain()),
+                            challenge(each).getError().map(AcmeClient::detail).orElse("no answer")
+                                    + " Port 80 of that host must be reachable from the ACME server");
+                }
+            }
+        } catch (AcmeException e) {
+            throw failed("to validate the domain names", String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Http01Challenge challenge(Authorization authorization) {
+        return authorization
+                .findChallenge(Http01Challenge.class)
+                .orElseThrow(() -> failed(
+                        "to offer an HTTP-01 challenge",
+                        "it offers none for " + authorization.getIdentifier().getDomain()));
+    }
+
+    private Issued fetch(Order order) throws InterruptedException {
+        P256Key key = P256Key.generate();
+        try {
+            order.execute(pair(key));
+            if (order.waitForCompletion(STEP_TIMEOUT) != Status.VALID) {
+                throw failed(
+                        "to issue the certificate",
+                        order.getError().map(AcmeClient::detail).orElse("no"));
+            }
+            return new Issued(PemCodec.text(order.getCertificate().getCertificateChain()), key);
+        } catch (AcmeException e) {
+            throw failed("to issue the certificate", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The library has an HTTP client of its own, which asks this before each request and each redirect. */
+    private final class CheckingSelector extends ProxySelector {
+
+        @Override
+        public List<Proxy> select(URI url) {
+            OutboundPolicy.ADMINISTRATOR.objection(url.getHost()).ifPresent(why -> {
+                throw failed("to name a usable address", why);
+            });
+            return List.of(Proxy.NO_PROXY);
+        }
+
+        @Override
+        public void connectFailed(URI url, SocketAddress proxy, IOException failure) {}
+    }
+
+    private static KeyPair pair(P256Key key) {
+        return new KeyPair(key.publicKey(), key.privateKey());
+    }
+
+    private static String detail(Problem problem) {
+        return problem.getDetail().orElseGet(problem::toString);
+    }
+
+    private ProblemException failed(String what, String why) {
+        return new ProblemException(new dev.covey.model.Problem.Failed(
+                "acme_failed", "The ACME server %s failed %s: %s.".formatted(settings.directory(), what, why)));
+    }
+}

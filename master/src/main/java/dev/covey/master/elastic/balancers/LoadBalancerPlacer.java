@@ -1,0 +1,102 @@
+package dev.covey.master.elastic.balancers;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.platform.claims.ClaimRegistry;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the workers that run the load balancers of an elastic cluster or instance. */
+final class LoadBalancerPlacer {
+
+    /** Two load balancers tolerate the loss of one. */
+    private static final int HOW_MANY = 2;
+
+    private final Resources resources;
+
+    /** Read only if a worker without a load balancer is considered. */
+    private @Nullable ClaimRegistry claims;
+
+    LoadBalancerPlacer(Resources resources) {
+        this.resources = resources;
+    }
+
+    /**
+     * Ids of the nodes that should have one. Those that have one keep it while they can serve, and also when they are
+     * not heard from and nobody can take their place: they may serve. The oldest load balancers win, so a worker that
+     * returns takes over from its stand-in.
+     *
+     * <p>All sites count each other's load balancers as their own, so they end up on the same workers. A worker whose
+     * inbound masquerades as a site has them in any case.
+     *
+     * @param wanted what it is to be, wherever
+     */
+    List<String> chosen(LoadBalancerSpec wanted, List<Resource<LoadBalancerSpec, NoStatus>> present) {
+        SiteDirectory sites = new SiteDirectory(resources);
+        List<Resource<LoadBalancerSpec, NoStatus>> shared = wanted.sharesPorts() ? sites.balancers() : List.of();
+        Map<String, Instant> has = new HashMap<>();
+        (shared.isEmpty() ? present : shared)
+                .forEach(b ->
+                        has.merge(b.spec().node(), b.meta().createdAt(), BinaryOperator.minBy(Instant::compareTo)));
+        List<LoadBalancerSpec> together = Stream.concat(
+                        Stream.of(wanted), shared.stream().map(Resource::spec))
+                .toList();
+        Set<String> withInbound = wanted.sharesPorts() ? sites.workersWithInbound() : Set.of();
+        // Sites stay with the other sites, whichever cluster shares their address.
+        Set<String> preferred =
+                wanted.sharesPorts() ? Set.of() : new FloatingAddresses(resources).preferredWorkers(wanted);
+        List<String> usable = resources.list(CoreKinds.NODE).stream()
+                .filter(LoadBalancerPlacer::isInService)
+                .sorted(Comparator.comparing((Resource<NodeSpec, NodeStatus> n) -> !serves(n))
+                        .thenComparing(n -> !preferred.contains(n.id()))
+                        .thenComparing(n -> has.getOrDefault(n.id(), Instant.MAX))
+                        .thenComparing(Resource::id))
+                .filter(node -> has.containsKey(node.id()) || (serves(node) && areFree(node, together)))
+                .map(Resource::id)
+                .limit(HOW_MANY)
+                .toList();
+        Stream<String> required = resources.list(CoreKinds.NODE).stream()
+                .filter(node -> withInbound.contains(node.id()) && isInService(node))
+                .map(Resource::id);
+        return Stream.concat(usable.stream(), required).distinct().toList();
+    }
+
+    static boolean isInService(Resource<NodeSpec, NodeStatus> node) {
+        return node.spec().serves(NodePurpose.BALANCER)
+                && node.spec().availability() == NodeSpec.Availability.ACTIVE
+                && node.status().filter(NodeStatus::stopsMachine).isEmpty();
+    }
+
+    private boolean serves(Resource<NodeSpec, NodeStatus> node) {
+        return node.status().filter(NodeStatus::takesTraffic).isPresent()
+                && ObservedNode.of(resources.view(), node.id())
+                        .capacity()
+                        .filter(ObservedNode.Capacity::balancer)
+                        .isPresent();
+    }
+
+    /** All sites stay together, so a worker for one of them needs the ports of all. */
+    private boolean areFree(Resource<NodeSpec, NodeStatus> node, List<LoadBalancerSpec> balancers) {
+        if (claims == null) {
+            claims = ClaimRegistry.of(resources);
+        }
+        return balancers.stream()
+                .flatMap(balancer -> balancer.claims(resources))
+                .map(claim -> claim.on(node.id()))
+                .allMatch(claims::isFree);
+    }
+}

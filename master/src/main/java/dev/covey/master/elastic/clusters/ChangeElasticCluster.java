@@ -1,0 +1,162 @@
+package dev.covey.master.elastic.clusters;
+
+import dev.covey.master.elastic.balancers.FloatingAddresses;
+import dev.covey.master.elastic.control.RollbackNotice;
+import dev.covey.master.elastic.domains.SiteRules;
+import dev.covey.master.elastic.settings.ElasticClusterInput;
+import dev.covey.master.elastic.settings.ElasticSecrets;
+import dev.covey.master.elastic.settings.RolloutOverride;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.secrets.SecretBindings;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Updates an elastic cluster; absent fields are unchanged. If that starts a rollout, the result is the operation that
+ * tracks it.
+ *
+ * @param cluster id
+ * @param revision the expected revision, if any
+ * @param operation id that the operation will have
+ * @param fields of {@link ElasticClusterInput}, and the settings for this roll-out only
+ * @param secrets environment and user data
+ */
+public record ChangeElasticCluster(
+        String cluster,
+        OptionalLong revision,
+        String operation,
+        Optional<String> name,
+        ObjectNode fields,
+        ElasticSecrets secrets,
+        LabelPatch labels,
+        StoreSealer seals)
+        implements Command {
+
+    @Override
+    public Kind kind() {
+        return CoreKinds.CLUSTER;
+    }
+
+    @Override
+    public String verb() {
+        return "update";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.CLUSTER, cluster);
+        CommandPreconditions.revision(old, revision);
+        ElasticSpec was = ElasticSpec.of(old.spec()).orElseThrow();
+        // Also a new value of one of its secrets comes through here.
+        was.vpn().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
+        ElasticSpec asked = ElasticClusterInput.of(was)
+                .merged(fields.deepCopy().without(RolloutOverride.FIELD))
+                .spec(
+                        context.resources(),
+                        secrets.after(
+                                context.resources(),
+                                Optional.of(template(context, was)),
+                                old.key().specRow(),
+                                seals),
+                        Optional.of(was));
+        FieldChecks.require(
+                cloud(asked).equals(cloud(was)), "cloud", "cannot be changed. Create another cluster instead.");
+        Optional<ElasticState> state = ElasticState.of(context.resources().view(), cluster);
+        // A roll-back lowers the version, and the numbers up to the refused one are used up.
+        int refused = state.map(ElasticState::refused).orElse(0);
+        boolean once = fields.hasNonNull(RolloutOverride.FIELD);
+        // The release command runs once for each version, so another attempt needs another version.
+        boolean retried = state.flatMap(s -> s.failedRelease(was.version())).isPresent()
+                && (once || !asked.lifecycle().equals(was.lifecycle()));
+        ElasticSpec numbered = asked.version() == was.version() && !retried
+                ? asked
+                : asked.withVersion(Math.max(was.version(), refused) + 1);
+        boolean unfinished = RolloutOverride.isUnfinished(
+                context.resources(), cluster, numbered, state.orElseGet(() -> ElasticState.first(0)));
+        if (once && !unfinished && refused > was.version() && fields.size() == 1 && secrets.isEmpty()) {
+            refuseAfterRollback(state.orElseThrow(), context);
+        }
+        ElasticSpec spec = numbered.overridingRollout(
+                RolloutOverride.after(was, numbered, fields).filter(_ -> unfinished));
+        new SiteRules(context.resources()).check(cluster, spec, false);
+        new FloatingAddresses(context.resources())
+                .requireOwnRouterId(cluster, spec.listener().floatingAddress());
+        ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
+        boolean replaced = spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING
+                && (was.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY
+                        || was.rollout().canary() != spec.rollout().canary()
+                        || changesPace(was, spec, state));
+        boolean renewed = unfinished && (replaced || once || spec.version() != was.version());
+        TransactionBuilder builder = renewed
+                ? CreateElasticCluster.rolloutOperation(operation, next.name(), cluster, spec)
+                        .plan(context)
+                        .builder()
+                : context.newTransaction();
+        if (!spec.equals(was) || !next.equals(old.meta())) {
+            builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
+                    .update(old, next.next(), new ElasticClusterSpec(spec));
+        }
+        return CommandPlan.of(
+                builder,
+                renewed ? new Key(CoreKinds.OPERATION, operation) : old.key(),
+                "name %s, version %d".formatted(next.name(), spec.version()));
+    }
+
+    /**
+     * Returns the scaling settings that a patch would produce.
+     *
+     * @param fields the patch; only scaling fields have an effect
+     */
+    public static ScalingPolicy previewScale(ElasticSpec was, ObjectNode fields) {
+        return ElasticClusterInput.of(was).merged(fields).scale();
+    }
+
+    /** Refuses a roll-out without changes after a roll-back, so that a deploy script does not report success. */
+    private static void refuseAfterRollback(ElasticState state, CommandContext context) {
+        RollbackNotice.warning(state.refusal(), context.now()).ifPresent(message -> {
+            throw CommandPreconditions.conflict(
+                    "rolled_back", "There is nothing to roll out. " + message + " To try again, repeat the change.");
+        });
+    }
+
+    /** Whether an unfinished update gets other limits, so that the caller can follow it again. */
+    private static boolean changesPace(ElasticSpec was, ElasticSpec spec, Optional<ElasticState> state) {
+        boolean finished = state.flatMap(ElasticState::proven)
+                .filter(proven -> proven.number() == spec.version())
+                .isPresent();
+        return !finished
+                && (was.rollout().surge() != spec.rollout().surge()
+                        || was.rollout().unavailable() != spec.rollout().unavailable());
+    }
+
+    /** A roll-out that is asked for also tries again the values of secrets that were rolled back. */
+    private InstanceSpec template(CommandContext context, ElasticSpec was) {
+        boolean rolls = fields.findPath("mode").asString("").equals("rolling");
+        return rolls ? SecretBindings.current(context.resources(), was.member()) : was.member();
+    }
+
+    private static String cloud(ElasticSpec spec) {
+        return spec.member().setting().cloud();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.covey.master.elastic.clusters;
+
+import dev.covey.master.elastic.balancers.FloatingAddresses;
+import dev.covey.master.elastic.domains.SiteRules;
+import dev.covey.master.elastic.settings.ElasticClusterInput;
+import dev.covey.master.elastic.settings.ElasticSecrets;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Creates an elastic cluster and an operation that waits for its instances to become healthy.
+ *
+ * @param cluster id that it will have
+ * @param operation id that the operation will have
+ * @param fields of {@link ElasticClusterInput}; what is absent has its default
+ * @param secrets environment and user data
+ */
+public record CreateElasticCluster(
+        String cluster,
+        String operation,
+        String name,
+        LabelPatch labels,
+        ObjectNode fields,
+        ElasticSecrets secrets,
+        StoreSealer seals)
+        implements Command {
+
+    /** The type of the operation. */
+    public static final String TYPE = "cluster-rollout";
+
+    /** The cluster's id, and the version to wait for. */
+    record Parameters(String cluster, int version) {}
+
+    @Override
+    public Kind kind() {
+        return CoreKinds.OPERATION;
+    }
+
+    @Override
+    public String verb() {
+        return "start";
+    }
+
+    @Override
+    public String action() {
+        return "cluster.create";
+    }
+
+    @Override
+    public boolean isEssential() {
+        return false;
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        String row = new Key(CoreKinds.CLUSTER, cluster).specRow();
+        ElasticSpec spec = ElasticClusterInput.DEFAULTS
+                .merged(fields)
+                .spec(
+                        context.resources(),
+                        secrets.after(context.resources(), Optional.empty(), row, seals),
+                        Optional.empty());
+        new SiteRules(context.resources()).check(cluster, spec, false);
+        new FloatingAddresses(context.resources())
+                .requireOwnRouterId(cluster, spec.listener().floatingAddress());
+        TransactionBuilder builder =
+                rolloutOperation(operation, name, cluster, spec).plan(context).builder();
+        builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
+                .create(labels.of(ResourceMeta.first(cluster, name, context.now())), new ElasticClusterSpec(spec));
+        return CommandPlan.of(builder, new Key(CoreKinds.OPERATION, operation), "name " + name);
+    }
+
+    /** Returns the command that starts the rollout operation. */
+    static StartOperation rolloutOperation(String operation, String name, String cluster, ElasticSpec spec) {
+        return new StartOperation(operation, TYPE, name, new Parameters(cluster, spec.version()));
+    }
+}

@@ -1,0 +1,302 @@
+package dev.covey.master.elastic.clusters;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.elastic.autoscaler.ScalingSimulation;
+import dev.covey.master.elastic.balancers.SiteDirectory;
+import dev.covey.master.elastic.openstack.CloudResourceValidator;
+import dev.covey.master.elastic.openstack.StackEffectHandler;
+import dev.covey.master.elastic.settings.ElasticClusterInput;
+import dev.covey.master.elastic.settings.ElasticSecrets;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.PlanView;
+import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
+import dev.covey.model.elastic.CloudSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Handles the {@code /v1/clusters} requests that concern elastic clusters. */
+public final class ElasticClusterHandler {
+
+    private static final String WORKERS = "workers";
+    private static final String OPENSTACK = "openstack";
+
+    /** Request fields that are handled separately from the cluster's settings. */
+    private static final List<String> SEPARATE_FIELDS =
+            List.of("name", "environment", "secrets", "userData", "labels", "provider");
+
+    /** Fields that name a resource that must exist in the cloud. */
+    private static final List<String> CLOUD_RESOURCE_FIELDS = List.of("image", "flavor", "keypair", "backendNetwork");
+
+    private static final int MAX_DEMANDS = 1_000;
+    private static final int MAX_MINUTES = 7 * 24 * 60;
+    private static final int MAX_WORK = 100_000_000;
+
+    private final CommandExecutor executor;
+    private final KindEndpoints kinds;
+    private final StoreSealer seals;
+    private final StackEffectHandler keeper;
+    private final IdGenerator ids;
+
+    /** Creates the handler. */
+    public ElasticClusterHandler(
+            CommandExecutor executor,
+            KindEndpoints kinds,
+            StoreSealer seals,
+            StackEffectHandler keeper,
+            IdGenerator ids) {
+        this.executor = executor;
+        this.kinds = kinds;
+        this.seals = seals;
+        this.keeper = keeper;
+        this.ids = ids;
+    }
+
+    public ApiResponse create(ApiCall call) {
+        ObjectNode json = call.request().json();
+        var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
+        FieldChecks.require(body.name().isPresent(), "name", "is required.");
+        String name = body.name().orElseThrow();
+        FieldChecks.name("name", name);
+        requireAdminForVpn(call, Optional.empty());
+        ObjectNode form = form(json);
+        cloud(body).ifPresent(cloud -> {
+            form.put("cloud", cloud.id());
+            check(cloud, form);
+        });
+        var labels = new LabelPatch(body.labels());
+        var create = new CreateElasticCluster(ids.id(), ids.id(), name, labels, form, secrets(body), seals);
+        return executor.accept(call, kinds.requiringTargets(create));
+    }
+
+    /** The instances of a cluster that serves a VPN route are nodes, so whoever shapes them is root on a node. */
+    private static void requireAdminForVpn(ApiCall call, Optional<ElasticSpec> before) {
+        JsonNode route = call.request().json().path("vpnRoute");
+        boolean asks = !route.isMissingNode()
+                && !route.isNull()
+                && !(route.isString() && route.asString().isEmpty());
+        if (asks || before.flatMap(ElasticSpec::vpn).isPresent()) {
+            call.caller().actor().require(AccessRole.ADMIN);
+        }
+    }
+
+    private static ElasticSecrets secrets(ElasticIdentityRequest body) {
+        return new ElasticSecrets(body.environment(), body.userData(), body.secrets());
+    }
+
+    /** Returns the target cloud, or empty for workers. The name is optional if there is only one cloud. */
+    private Optional<Resource<CloudSpec, NoStatus>> cloud(ElasticIdentityRequest body) {
+        Optional<String> name = body.cloud().filter(text -> !text.isEmpty());
+        String provider = body.provider().orElse(name.isPresent() ? OPENSTACK : WORKERS);
+        FieldChecks.that(
+                provider.equals(OPENSTACK) || (provider.equals(WORKERS) && name.isEmpty()),
+                "provider",
+                name.isPresent() ? OPENSTACK + " for a cloud" : WORKERS + " or " + OPENSTACK,
+                provider);
+        if (provider.equals(WORKERS)) {
+            return Optional.empty();
+        }
+        Resources resources = executor.reader().local();
+        List<Resource<CloudSpec, NoStatus>> all = resources.list(ElasticKinds.CLOUD);
+        FieldChecks.require(
+                name.isPresent() || all.size() == 1,
+                "cloud",
+                "is required unless there is exactly one. There are " + all.size() + ".");
+        return Optional.of(name.map(n -> resources.find(ElasticKinds.CLOUD, n)).orElseGet(all::getFirst));
+    }
+
+    /** Checks that the named cloud resources exist; Heat would take minutes to report it. */
+    private void check(Resource<CloudSpec, NoStatus> cloud, ObjectNode form) {
+        CloudResourceValidator validator = new CloudResourceValidator(keeper.inventory(cloud));
+        for (String field : CLOUD_RESOURCE_FIELDS) {
+            validator.check(field, form.path(field).asString(""));
+        }
+    }
+
+    public ApiResponse change(ApiCall call, String cluster) {
+        ObjectNode json = call.request().json();
+        var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
+        ObjectNode form = form(json);
+        Resources resources = executor.reader().local();
+        requireAdminForVpn(
+                call,
+                ElasticSpec.of(resources.require(CoreKinds.CLUSTER, cluster).spec()));
+        ElasticSpec.of(resources.require(CoreKinds.CLUSTER, cluster).spec())
+                .filter(ElasticSpec::runsInCloud)
+                .filter(_ -> CLOUD_RESOURCE_FIELDS.stream().anyMatch(form::has))
+                .map(elastic -> elastic.member().setting().cloud())
+                .ifPresent(cloud -> check(resources.require(ElasticKinds.CLOUD, cloud), form));
+        var change = new ChangeElasticCluster(
+                cluster,
+                call.ifMatch(),
+                ids.id(),
+                body.name(),
+                form,
+                secrets(body),
+                new LabelPatch(body.labels()),
+                seals);
+        CommandResult result = executor.execute(call, kinds.requiringTargets(change));
+        boolean started =
+                result.subject().filter(s -> s.kind() == CoreKinds.OPERATION).isPresent();
+        return executor.respond(started ? 202 : 200, call, result);
+    }
+
+    private static ObjectNode form(ObjectNode json) {
+        ObjectNode form = json.deepCopy();
+        form.remove(SEPARATE_FIELDS);
+        return form;
+    }
+
+    public ApiResponse delete(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
+        requireAdminForVpn(call, ElasticSpec.of(cluster.spec()));
+        return call.isDryRun()
+                ? ApiResponse.json(plan(cluster))
+                : executor.finish(call, new DeleteElasticCluster(cluster.id(), call.ifMatch()));
+    }
+
+    /** Simulates the autoscaler under a load that the caller supplies. */
+    public ApiResponse simulate(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
+        ObjectNode json = call.request().json();
+        var body = RequestBinder.readPart(json, SimulatedLoadRequest.class);
+        List<ScalingSimulation.Demand> load = body.load().stream()
+                .map(ElasticClusterHandler::demand)
+                .sorted(Comparator.comparing(ScalingSimulation.Demand::from))
+                .toList();
+        FieldChecks.require(!load.isEmpty(), "load", "must have at least one entry.");
+        FieldChecks.maxCount("load", load.size(), MAX_DEMANDS);
+        long minutes = body.minutes().orElse(60);
+        ObjectNode form = form(json);
+        form.remove(List.of("load", "minutes"));
+        ScalingPolicy policy =
+                ChangeElasticCluster.previewScale(ElasticSpec.of(cluster.spec()).orElseThrow(), form);
+        var changes = new ScalingSimulation(policy)
+                .play(policy.least(), load, Duration.ofMinutes(minutes)).stream()
+                        .map(each -> new SizeChange(each.at().toSeconds(), each.size(), each.why()))
+                        .toList();
+        return ApiResponse.json(new SimulationView(policy.least(), changes));
+    }
+
+    private static ScalingSimulation.Demand demand(LoadStepRequest json) {
+        ScalingSimulation.Demand demand = new ScalingSimulation.Demand(
+                Duration.ofMinutes(json.minute().orElse(0)), json.work().orElse(0.0));
+        FieldChecks.that(
+                demand.work() >= 0 && demand.work() <= MAX_WORK,
+                "load.work",
+                "a number from 0 to " + MAX_WORK,
+                demand.work());
+        return demand;
+    }
+
+    private PlanView plan(Resource<ClusterSpec, ClusterStatus> cluster) {
+        List<Resource<?, ?>> removes = new ArrayList<>();
+        removes.add(cluster);
+        executor.reader().local().list(GuestKinds.INSTANCE).stream()
+                .filter(i -> owner(i.spec()).equals(Optional.of(cluster.id())))
+                .forEach(removes::add);
+        removes.addAll(new SiteDirectory(executor.reader().local()).domainsOf(cluster.id()));
+        ElasticSpec elastic = ElasticSpec.of(cluster.spec()).orElseThrow();
+        String listenerSummary = elastic.runsInCloud()
+                ? "Its cloud stack is deleted, including its address and DNS name."
+                : elastic.usesWorkerBalancers()
+                        ? "Port %d and its domains no longer lead to it on the workers that load-balance it."
+                                .formatted(elastic.listener().port().orElseThrow())
+                        : "Users are served by the other workers of its route.";
+        return PlanView.deletion(
+                removes,
+                List.of(
+                        elastic.usesWorkerBalancers()
+                                ? "Its instances finish their requests, then they are stopped and their disks are deleted."
+                                : "Its instances are stopped and their disks are deleted.",
+                        listenerSummary));
+    }
+
+    private static Optional<String> owner(InstanceSpec instance) {
+        return instance.owner().map(InstanceSpec.Owner::cluster);
+    }
+
+    /**
+     * The load step in a request.
+     *
+     * @param minute When this load begins; default: 0.
+     * @param work Requests a second or connections in total; for CPU, the number of fully busy instances.
+     */
+    record LoadStepRequest(
+            @IntRange(min = 0, max = MAX_MINUTES) Optional<Integer> minute, Optional<Double> work) {}
+
+    /**
+     * The request fields that are not merged into the {@link ElasticClusterInput}.
+     *
+     * @param name The cluster's name.
+     * @param labels Labels to set; null removes one.
+     * @param environment Variables of each instance; null removes one.
+     * @param secrets Names of secrets by the variable or the absolute file path that holds them in a container; null
+     *     removes one.
+     * @param userData A script that runs first if it begins with #!, else input for cloud-init.
+     * @param cloud Name or id of the cloud to run in. Default: the cluster's own workers.
+     * @param provider workers or openstack. Default: openstack if a cloud is named.
+     */
+    public record ElasticIdentityRequest(
+            Optional<String> name,
+            Map<String, Optional<String>> labels,
+            Map<String, Optional<String>> environment,
+            Map<String, Optional<String>> secrets,
+            Optional<String> userData,
+            Optional<String> cloud,
+            Optional<String> provider) {
+        @Override
+        public String toString() {
+            return "ElasticIdentityRequest[redacted]";
+        }
+    }
+
+    /**
+     * The simulated load in a request.
+     *
+     * @param load The total load over time, in steps.
+     * @param minutes Length of the simulation; default: 60.
+     */
+    record SimulatedLoadRequest(
+            List<LoadStepRequest> load,
+            @IntRange(min = 1, max = MAX_MINUTES) Optional<Integer> minutes) {}
+
+    /** The load to simulate, and the settings to try. */
+    public record SimulateScalingRequest(
+            @JsonUnwrapped SimulatedLoadRequest load,
+            @JsonUnwrapped ElasticClusterInput settings) {}
+
+    /**
+     * The initial size and the changes in a simulation.
+     *
+     * @param size Initial number of instances.
+     */
+    public record SimulationView(int size, List<SizeChange> changes) {}
+
+    /** One scaling decision. */
+    record SizeChange(long seconds, int size, String why) {}
+}

@@ -1,0 +1,351 @@
+package dev.covey.master.elastic.clusters;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.elastic.balancers.ElasticNames;
+import dev.covey.master.elastic.balancers.FailedChecks;
+import dev.covey.master.elastic.balancers.FloatingAddresses;
+import dev.covey.master.elastic.balancers.LoadBalancerView;
+import dev.covey.master.elastic.domains.DomainView;
+import dev.covey.master.elastic.settings.ElasticClusterInput;
+import dev.covey.master.elastic.settings.RolloutOverride;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.HeldStack;
+import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.guests.instances.InstanceView;
+import dev.covey.master.guests.instances.LaunchFields;
+import dev.covey.master.guests.networks.NetworkDirectory;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.BackendPolicy;
+import dev.covey.model.elastic.ClientPolicy;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The settings and state of an elastic cluster as the API returns them.
+ *
+ * @param scaleBy Scaling metric: cpu (the default), requests:N a second, or connections:N, where N is the capacity of
+ *     one instance.
+ * @param fixedSize Fixed number of instances; 0 to scale with load.
+ * @param schedules Times with more instances, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.
+ * @param tlsPort TLS port, used once there is a domain with a certificate (443).
+ * @param onlyTls Whether plain HTTP is redirected to tlsPort.
+ * @param vpnRoute The route for the inbounds of an elastic VPN; empty for none.
+ * @param masquerade The site that the inbounds masquerade as, HOST or HOST:PORT.
+ * @param dnsName A full name, or a label in Covey's or the cloud's DNS zone; empty for its name. Covey keeps the record
+ *     of a name in that zone.
+ * @param publishedName The name that Covey or the cloud points at its load balancers; empty without a DNS zone.
+ * @param stack Its Heat stack, if it runs in a cloud.
+ * @param internalNames The host names that lead to its healthy instances inside its network; none without a network.
+ * @param rebalance Whether instances are moved to keep them spread over zones and workers; true by default.
+ * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
+ * @param release The latest run of the release command.
+ * @param rollout The settings of a roll-out that has none of its own.
+ * @param rolloutOverride The settings of the unfinished roll-out, if it has its own.
+ * @param size Desired number of instances.
+ * @param bastionImage The bastion's image; empty without one.
+ * @param floatingAddress The address that one of its load balancers holds; empty for none.
+ */
+public record ElasticView(
+        Provider provider,
+        String cloud,
+        String cloudName,
+        @JsonUnwrapped LaunchFields launch,
+        int minSize,
+        int maxSize,
+        double scaleOutThreshold,
+        double scaleInThreshold,
+        String scaleBy,
+        int fixedSize,
+        List<String> schedules,
+        int port,
+        int instancePort,
+        ElasticSpec.ListenerSpec.Protocol protocol,
+        String healthPath,
+        int tlsPort,
+        boolean onlyTls,
+        String vpnRoute,
+        String masquerade,
+        String dnsName,
+        String publishedName,
+        Optional<StackState> stack,
+        List<String> internalNames,
+        int drainSeconds,
+        @JsonUnwrapped ClientPolicy clients,
+        @JsonUnwrapped BackendPolicy backend,
+        String floatingAddress,
+        Optional<FloatingAddresses.FloatingAddressState> floating,
+        @JsonUnwrapped LifecyclePolicy lifecycle,
+        int shutdownSeconds,
+        Optional<ReleaseRun> release,
+        RolloutSettings rollout,
+        Optional<RolloutSettings> rolloutOverride,
+        boolean rebalance,
+        int size,
+        int healthy,
+        List<ElasticState.Decision> decisions,
+        List<MemberState> instances,
+        boolean createBastion,
+        String bastionImage,
+        Optional<BastionState> bastion,
+        List<DomainState> domains,
+        List<BalancerState> balancers) {
+    /** Where the instances run. */
+    public enum Provider {
+        WORKERS,
+        OPENSTACK
+    }
+
+    /**
+     * How instances are replaced in an update.
+     *
+     * @param maxUnavailable How many instances may be missing during a rolling update; at least 1 when maxSurge is 0.
+     * @param canary Number of instances to replace before pausing; 0 for all.
+     */
+    public record RolloutSettings(
+            ElasticSpec.Rollout.Mode mode, int maxSurge, int maxUnavailable, int minReady, int canary) {
+
+        static RolloutSettings of(ElasticSpec.Rollout rollout) {
+            return new RolloutSettings(
+                    rollout.mode(), rollout.surge(), rollout.unavailable(), rollout.readySeconds(), rollout.canary());
+        }
+    }
+
+    /**
+     * One instance of the cluster.
+     *
+     * @param current Whether it runs the cluster's current version.
+     * @param address Address in its private network; empty if it has none.
+     */
+    public record MemberState(
+            String id,
+            String name,
+            String imageName,
+            boolean current,
+            String node,
+            String nodeName,
+            InstanceStatus.State state,
+            String why,
+            boolean healthy,
+            boolean leaving,
+            Optional<Double> cpu,
+            String address) {}
+
+    /**
+     * A Heat stack.
+     *
+     * @param id Empty until the cloud has created it.
+     */
+    public record StackState(String name, String id) {}
+
+    /** The SSH address of the bastion. */
+    public record BastionState(String address, int port, InstanceStatus.State state) {}
+
+    /**
+     * One domain of the cluster.
+     *
+     * @param passthrough Whether the application ends TLS.
+     * @param acme Whether an ACME service issues its certificate, which is renewed then.
+     * @param serves Whether it has a certificate.
+     */
+    public record DomainState(
+            String id,
+            String name,
+            String cluster,
+            boolean passthrough,
+            boolean acme,
+            boolean serves,
+            Optional<Instant> expiresAt,
+            String why) {}
+
+    /** A load balancer on a worker or in a cloud. */
+    public record BalancerState(
+            String id, String node, String nodeName, String address, int port, boolean serves, String why) {}
+
+    /** Builds the view of the elastic cluster with this id. */
+    public static ElasticView of(String id, ElasticSpec spec, ElasticState state, ViewContext context) {
+        var scaling = spec.scale();
+        var listener = spec.listener();
+        var rollout = spec.rollout();
+        String cloud = spec.member().setting().cloud();
+        ObservedStack stack = ObservedStack.of(context.resources().view(), id).orElse(ObservedStack.NONE);
+        return new ElasticView(
+                spec.runsInCloud() ? Provider.OPENSTACK : Provider.WORKERS,
+                cloud,
+                context.name(ElasticKinds.CLOUD, cloud),
+                LaunchFields.of(spec.member(), context),
+                scaling.least(),
+                scaling.most(),
+                scaling.growAbove(),
+                scaling.shrinkBelow(),
+                scaling.scaleBy(),
+                scaling.fixed(),
+                scaling.periods(),
+                spec.vpn().isEmpty() ? listener.port().orElseThrow() : 0,
+                spec.vpn().isEmpty() ? listener.inside().orElseThrow() : 0,
+                listener.protocol(),
+                listener.healthPath(),
+                listener.tlsPort(),
+                listener.onlyTls(),
+                spec.vpn().map(ElasticSpec.Vpn::route).orElse(""),
+                spec.vpn().map(ElasticSpec.Vpn::masquerade).orElse(""),
+                spec.dnsName(),
+                spec.usesWorkerBalancers()
+                        ? ElasticNames.published(context.resources(), id).orElse("")
+                        : stack.domain(),
+                HeldStack.of(context.resources().view(), id).map(held -> new StackState(held.name(), stack.stack())),
+                new NetworkDirectory(
+                                context.resources(), spec.member().setting().network())
+                        .names(id),
+                listener.drainSeconds(),
+                listener.clients(),
+                listener.backend(),
+                listener.floatingAddress(),
+                listener.floatingAddress().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new FloatingAddresses(context.resources()).state(id)),
+                spec.lifecycle(),
+                ElasticClusterInput.shutdownSecondsOf(spec),
+                state.release(),
+                RolloutSettings.of(spec.defaultRollout()),
+                spec.savedRollout()
+                        .filter(_ -> RolloutOverride.isUnfinished(context.resources(), id, spec, state))
+                        .map(_ -> RolloutSettings.of(rollout)),
+                rollout.rebalance(),
+                state.size(),
+                state.healthy(),
+                state.decisions().reversed(),
+                owned(id, false, context).stream()
+                        .map(each -> member(each, spec, state, stack, context))
+                        .toList(),
+                spec.bastion().isPresent(),
+                spec.bastion().map(ElasticSpec.Bastion::image).orElse(""),
+                spec.bastion().map(_ -> bastionOf(id, stack, context)),
+                domainsOf(id, context),
+                balancersOf(id, spec, stack, context));
+    }
+
+    private static List<Resource<InstanceSpec, InstanceStatus>> owned(
+            String cluster, boolean bastion, ViewContext context) {
+        Predicate<InstanceSpec.Owner> matches =
+                owner -> owner.cluster().equals(cluster) && (bastion ? owner.isBastion() : owner.isMember());
+        return context.resources().list(GuestKinds.INSTANCE).stream()
+                .filter(each -> each.spec().owner().filter(matches).isPresent())
+                .toList();
+    }
+
+    private static MemberState member(
+            Resource<InstanceSpec, InstanceStatus> instance,
+            ElasticSpec spec,
+            ElasticState state,
+            ObservedStack stack,
+            ViewContext context) {
+        String id = instance.id();
+        InstanceView view = InstanceView.of(instance, instance.spec(), context);
+        InstanceStatus status = view.status().stored();
+        int version = instance.spec()
+                .owner()
+                .flatMap(InstanceSpec.Owner::memberVersion)
+                .orElseThrow();
+        var seen = state.seen().get(id);
+        var server = stack.servers().get(id);
+        return new MemberState(
+                id,
+                instance.name(),
+                view.launch().imageName(),
+                version == spec.version(),
+                status.node(),
+                view.status().nodeName(),
+                status.state(),
+                status.why().isEmpty() ? FailedChecks.why(context.resources(), instance) : status.why(),
+                seen != null && seen.presence() == ElasticState.Presence.HEALTHY,
+                state.leaving().containsKey(id) || state.drains().suspended().containsKey(id),
+                context.metrics()
+                        .latest(status.node())
+                        .flatMap(node -> node.instance(id))
+                        .map(load -> load.contention().cpuDemand()),
+                server == null ? view.address() : server.address());
+    }
+
+    private static BastionState bastionOf(String cluster, ObservedStack stack, ViewContext context) {
+        for (var instance : owned(cluster, true, context)) {
+            if (instance.status().isPresent()) {
+                InstanceStatus status = instance.status().get();
+                return new BastionState(
+                        addressOf(status.node(), context),
+                        instance.spec().ports().getFirst().outside(),
+                        status.state());
+            }
+        }
+        return stack.bastion().isEmpty()
+                ? new BastionState("", 0, InstanceStatus.State.PENDING)
+                : new BastionState(stack.bastion(), ElasticSpec.Bastion.SSH, InstanceStatus.State.RUNNING);
+    }
+
+    private static List<DomainState> domainsOf(String cluster, ViewContext context) {
+        List<DomainState> domains = new ArrayList<>();
+        for (var domain : context.resources().list(ElasticKinds.DOMAIN)) {
+            if (domain.spec().cluster().equals(cluster)) {
+                DomainView view = DomainView.of(domain, domain.spec(), context);
+                domains.add(new DomainState(
+                        domain.id(),
+                        domain.name(),
+                        cluster,
+                        view.passthrough(),
+                        view.acme(),
+                        view.serves(),
+                        view.expiresAt(),
+                        view.why()));
+            }
+        }
+        return domains;
+    }
+
+    private static List<BalancerState> balancersOf(
+            String cluster, ElasticSpec spec, ObservedStack stack, ViewContext context) {
+        List<BalancerState> balancers = new ArrayList<>();
+        for (var balancer : context.resources().list(ElasticKinds.LOAD_BALANCER)) {
+            if (balancer.spec().cluster().equals(cluster)) {
+                LoadBalancerView view = LoadBalancerView.of(balancer, balancer.spec(), context);
+                balancers.add(new BalancerState(
+                        balancer.id(),
+                        view.node(),
+                        view.nodeName(),
+                        addressOf(view.node(), context),
+                        view.port(),
+                        view.serves(),
+                        view.why()));
+            }
+        }
+        if (spec.runsInCloud() && spec.vpn().isEmpty()) {
+            String cloud = spec.member().setting().cloud();
+            balancers.add(new BalancerState(
+                    stack.stack(),
+                    cloud,
+                    context.name(ElasticKinds.CLOUD, cloud),
+                    stack.domain().isEmpty() ? stack.address() : stack.domain(),
+                    spec.listener().port().orElseThrow(),
+                    !stack.address().isEmpty(),
+                    stack.why()));
+        }
+        return balancers;
+    }
+
+    private static String addressOf(String node, ViewContext context) {
+        return context.resources()
+                .get(CoreKinds.NODE, node)
+                .map(each -> each.spec().publicAddress())
+                .orElse("");
+    }
+}

@@ -1,0 +1,177 @@
+package dev.covey.master.elastic.clusters;
+
+import dev.covey.master.elastic.control.ElasticStatusBuilder;
+import dev.covey.master.elastic.control.ReleasePlanner;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ElasticState.Presence;
+import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.SecretBinding;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Reports the progress of an elastic cluster's update until it completes or fails. The cluster's controller sees to
+ * that, with or without this job: to cancel it ends the waiting only.
+ *
+ * @param pause lets that much time pass
+ */
+public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duration> pause) implements OperationJob {
+
+    private static final String WAIT = "Wait for healthy instances";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** How long a rollout may make no progress, beyond the waits that the cluster allows. */
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(10);
+
+    @Override
+    public String type() {
+        return CreateElasticCluster.TYPE;
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(WAIT);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException {
+        var asked = context.parameters(CreateElasticCluster.Parameters.class);
+        String id = asked.cluster();
+        int version = asked.version();
+        context.stage(WAIT);
+        String lastReason = "";
+        Set<String> reached = new HashSet<>();
+        long since = clock.nanos();
+        Duration timeout = PROGRESS_TIMEOUT;
+        boolean released = false;
+        while (clock.since(since).compareTo(timeout) < 0) {
+            context.step();
+            // One view: a roll-back changes the specification and the state together.
+            Resources resources = context.resources();
+            Resource<ClusterSpec, ClusterStatus> cluster = resources.require(CoreKinds.CLUSTER, id);
+            Optional<ElasticState> state = ElasticState.of(resources.view(), id);
+            ElasticSpec spec = ElasticSpec.of(cluster.spec()).orElseThrow();
+            timeout = timeout(spec);
+            released = released || logRelease(context, state.flatMap(ElasticState::release), version);
+            Optional<String> end = state.flatMap(s -> end(spec, version, s));
+            if (end.isEmpty()) {
+                end = state.flatMap(s -> canaryResult(resources, id, spec, s));
+            }
+            if (end.isPresent()) {
+                return end.get();
+            }
+            String reason = state.map(s -> s.status().why()).orElse("");
+            if (!reason.equals(lastReason) && !reason.isEmpty()) {
+                context.log(reason);
+                lastReason = reason;
+            }
+            // Only the first sentence (the healthy count) shows progress; error details keep
+            // changing.
+            if (reached.add(reason.split("\\. ", 2)[0])) {
+                since = clock.nanos();
+            }
+            pause.accept(POLL_INTERVAL);
+        }
+        throw failed(
+                "rollout_stuck",
+                "Nothing has changed for %d minutes; the cluster keeps trying. %s"
+                        .formatted(timeout.toMinutes(), lastReason));
+    }
+
+    private static Duration timeout(ElasticSpec spec) {
+        LifecyclePolicy lifecycle = spec.lifecycle();
+        return PROGRESS_TIMEOUT
+                .plus(lifecycle.timeout(true))
+                .plusSeconds(spec.rollout().readySeconds())
+                .plusSeconds(spec.listener().drainSeconds())
+                .plusSeconds(lifecycle.releaseCommand().isEmpty() ? 0 : lifecycle.releaseTimeoutSeconds());
+    }
+
+    /** Logs the end of the release command's output, and returns whether the command has ended. */
+    private boolean logRelease(JobContext context, Optional<ReleaseRun> latest, int version)
+            throws InterruptedException {
+        Optional<ReleaseRun> ended =
+                latest.filter(run -> run.version() == version && run.state() != ReleaseRun.ReleaseState.RUNNING);
+        if (ended.isPresent()) {
+            new ReleaseOutput(broker).lastLines(ended.get()).forEach(context::log);
+            if (ended.get().state() == ReleaseRun.ReleaseState.SUCCEEDED) {
+                context.log(ended.get().message());
+            }
+        }
+        return ended.isPresent();
+    }
+
+    private static Optional<String> end(ElasticSpec spec, int version, ElasticState state) {
+        if (state.refused() == version) {
+            throw failed(
+                    "rollout_given_up",
+                    state.refusal().map(ElasticState.Refusal::message).orElse("The new instances did not answer."));
+        }
+        if (spec.version() != version) {
+            return Optional.of("A newer change superseded this update.");
+        }
+        Optional<ReleaseRun> release = state.failedRelease(version);
+        if (release.isPresent() && state.proven().isEmpty()) {
+            throw failed("release_failed", release.get().message() + " To run it again, use 'covey cluster rollout'.");
+        }
+        if (state.hasProven(version)) {
+            return Optional.of(ElasticStatusBuilder.instancesAre(state.healthy()) + " healthy");
+        }
+        boolean lazy = spec.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY;
+        return lazy
+                        && !ReleasePlanner.blocks(spec, state)
+                        && state.proven()
+                                .filter(p -> !SecretBinding.isRotated(p.member(), spec.member()))
+                                .isPresent()
+                ? Optional.of("Only instances created from now on use the new settings. "
+                        + state.status().why())
+                : Optional.empty();
+    }
+
+    /** Returns the result once the canary instances are healthy; empty until then. */
+    private static Optional<String> canaryResult(Resources resources, String id, ElasticSpec spec, ElasticState state) {
+        long fresh = resources.list(GuestKinds.INSTANCE).stream()
+                .filter(i -> i.spec()
+                        .owner()
+                        .filter(o -> o.cluster().equals(id))
+                        .flatMap(InstanceSpec.Owner::memberVersion)
+                        .filter(version -> version == spec.version())
+                        .isPresent())
+                .map(i -> state.seen().get(i.id()))
+                .filter(seen -> seen != null && seen.presence() == Presence.HEALTHY)
+                .count();
+        int canary = spec.rollout().canary();
+        return canary > 0 && fresh >= canary && state.leaving().isEmpty()
+                ? Optional.of("%d of %s updated. 'covey cluster rollout' replaces the others."
+                        .formatted(fresh, ElasticStatusBuilder.instancesAre(state.size())))
+                : Optional.empty();
+    }
+
+    private static ProblemException failed(String code, String why) {
+        return new ProblemException(new Problem.Failed(code, why.strip()));
+    }
+}

@@ -1,0 +1,98 @@
+package dev.covey.master.elastic.control;
+
+import dev.covey.master.elastic.control.ElasticController.OwnedResources;
+import dev.covey.master.guests.networks.IpAddressAllocator;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.Key;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ElasticSpec.Bastion;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Plans the creation and removal of an elastic cluster's bastion on workers. A cloud has its own. */
+record BastionPlanner(
+        Resource<ClusterSpec, ClusterStatus> cluster,
+        OwnedResources all,
+        Resources resources,
+        ReconcileContext situation) {
+
+    private static final int MAX_BASE = DisplayNames.MAX_LENGTH - "-bastion".length();
+
+    /** Works with any image that has sshd: creates its run directory and host keys first. */
+    private static final List<String> COMMAND =
+            List.of("/bin/sh", "-c", "mkdir -p /run/sshd && ssh-keygen -A && exec /usr/sbin/sshd -D -e");
+
+    /** Deletes a bastion that is outdated or on a drained worker; the next pass makes another. */
+    void reconcile(TransactionBuilder builder) {
+        ElasticSpec spec = ElasticSpec.of(cluster.spec()).orElseThrow();
+        Optional<Bastion> wanted = spec.bastion().filter(_ -> !spec.runsInCloud());
+        for (Resource<InstanceSpec, InstanceStatus> each : all.bastions()) {
+            if (isOnDrainedWorker(each)
+                    || wanted.filter(bastion -> is(each.spec(), bastion, spec)).isEmpty()) {
+                builder.delete(each);
+            }
+        }
+        if (wanted.isPresent() && all.bastions().isEmpty()) {
+            create(wanted.get(), spec, builder);
+        }
+    }
+
+    private boolean isOnDrainedWorker(Resource<InstanceSpec, InstanceStatus> bastion) {
+        return bastion.status()
+                .flatMap(status -> resources.get(CoreKinds.NODE, status.node()))
+                .filter(node -> node.spec().availability() != NodeSpec.Availability.ACTIVE)
+                .isPresent();
+    }
+
+    private static boolean is(InstanceSpec instance, Bastion bastion, ElasticSpec spec) {
+        LaunchSettings setting = spec.member().setting();
+        boolean reached = bastion.port().isEmpty()
+                || instance.ports().getFirst().outside() == bastion.port().getAsInt();
+        return reached
+                && instance.image().equals(bastion.image())
+                && instance.setting().network().equals(setting.network())
+                && instance.setting().keypair().equals(setting.keypair());
+    }
+
+    private void create(Bastion bastion, ElasticSpec spec, TransactionBuilder builder) {
+        String id = situation.id(cluster.id() + " bastion");
+        LaunchSettings setting = spec.member().setting();
+        int port = bastion.port().orElseGet(() -> new NodePortAllocator(resources).next(id));
+        InstanceSpec instance = new WorkerInstanceSpec(
+                bastion.image(),
+                spec.member().flavor(),
+                true,
+                COMMAND,
+                Map.of(),
+                List.of(),
+                spec.member().onWorker().orElseThrow().placement(),
+                InstanceClass.REPLICA,
+                new LaunchSettings("", setting.network(), "", setting.keypair(), Optional.empty()));
+        String base = DisplayNames.prefix(cluster.name(), MAX_BASE);
+        builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE))
+                .create(
+                        ResourceMeta.first(id, base + "-bastion", situation.time()),
+                        instance.ownedBy(
+                                new InstanceSpec.BastionOwner(cluster.id()),
+                                new PublishedPort(port, Bastion.SSH),
+                                IpAddressAllocator.of(resources, setting.network())
+                                        .next(id)));
+    }
+}

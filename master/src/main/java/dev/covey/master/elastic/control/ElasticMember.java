@@ -1,0 +1,82 @@
+package dev.covey.master.elastic.control;
+
+import dev.covey.master.guests.groups.ElasticState.Presence;
+import dev.covey.master.guests.groups.ElasticState.Seen;
+import dev.covey.model.elastic.LifecyclePolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * An instance of an elastic cluster at this moment.
+ *
+ * @param id of the instance
+ * @param version of what it was made of
+ * @param createdAt when
+ * @param leaving since when it gets no new connections, if it is to go
+ * @param displaced whether it must be replaced whatever the roll-out mode, as on a drained worker
+ * @param scaleInProtected whether somebody wants it to stay when there are to be fewer
+ * @param idle whether no load balancer has a connection to it that it knows of
+ * @param routersInTouchSince see {@link MemberRouters#inTouchSince}
+ * @param worker id of its worker or cloud; empty while it has none
+ */
+record ElasticMember(
+        String id,
+        int version,
+        Instant createdAt,
+        Seen seen,
+        Optional<Instant> leaving,
+        boolean displaced,
+        boolean scaleInProtected,
+        boolean idle,
+        Instant routersInTouchSince,
+        String worker) {
+
+    ElasticMember asDisplaced() {
+        return new ElasticMember(
+                id, version, createdAt, seen, leaving, true, scaleInProtected, idle, routersInTouchSince, worker);
+    }
+
+    ElasticMember asBusy() {
+        return new ElasticMember(
+                id, version, createdAt, seen, leaving, displaced, scaleInProtected, false, routersInTouchSince, worker);
+    }
+
+    boolean stays() {
+        return leaving.isEmpty();
+    }
+
+    boolean isHealthy() {
+        return seen.presence() == Presence.HEALTHY;
+    }
+
+    /** Returns whether the instance has failed its checks for longer than the cluster allows. */
+    boolean isOverdue(LifecyclePolicy lifecycle, Instant now) {
+        return hasBeen(Presence.SILENT, lifecycle.timeout(seen.starting()), now);
+    }
+
+    /** Returns whether an instance without new connections is idle, unhealthy or past the drain timeout. */
+    boolean isDrained(Instant since, Duration timeout, Instant now) {
+        Instant start = since.isAfter(routersInTouchSince) ? since : routersInTouchSince;
+        return idle || !isHealthy() || (now.isAfter(routersInTouchSince) && !now.isBefore(start.plus(timeout)));
+    }
+
+    ElasticMember asLeaving(Instant since) {
+        return new ElasticMember(
+                id,
+                version,
+                createdAt,
+                seen,
+                Optional.of(since),
+                displaced,
+                scaleInProtected,
+                idle,
+                routersInTouchSince,
+                worker);
+    }
+
+    /** Returns whether the instance has been in this state for at least {@code time}. */
+    boolean hasBeen(Presence presence, Duration time, Instant now) {
+        return seen.presence() == presence && !now.isBefore(seen.since().plus(time));
+    }
+}

@@ -1,0 +1,395 @@
+package dev.covey.master.elastic.control;
+
+import dev.covey.master.elastic.autoscaler.Autoscaler;
+import dev.covey.master.elastic.autoscaler.LoadSample;
+import dev.covey.master.elastic.balancers.BackendItems;
+import dev.covey.master.elastic.balancers.BalancerDrainer;
+import dev.covey.master.elastic.balancers.SiteDirectory;
+import dev.covey.master.elastic.control.ElasticController.OwnedResources;
+import dev.covey.master.elastic.settings.RolloutOverride;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ElasticState.Version;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.guests.groups.SpreadState;
+import dev.covey.master.guests.networks.IpAddressAllocator;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.Key;
+import dev.covey.model.PluralForms;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.SecretBinding;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans one reconciliation of an elastic cluster. Used once. */
+final class ElasticReconciler {
+
+    private static final int MAX_BASE = 56;
+
+    /** An instance that fails its checks for a shorter time is not worth a word in the status. */
+    private static final Duration NOTICE_AFTER = Duration.ofSeconds(10);
+
+    private final Resource<ClusterSpec, ClusterStatus> cluster;
+    private final ElasticSpec spec;
+    private final ElasticState before;
+    private final OwnedResources all;
+    private final Resources resources;
+    private final ReconcileContext context;
+    private final InstanceLoadSource loads;
+    private final ElasticMetrics history;
+    private final TransactionBuilder builder;
+
+    ElasticReconciler(
+            Resource<ClusterSpec, ClusterStatus> cluster,
+            OwnedResources all,
+            Resources resources,
+            ReconcileContext context,
+            InstanceLoadSource loads,
+            ElasticMetrics history,
+            TransactionBuilder builder) {
+        this.cluster = cluster;
+        ElasticSpec stored = ElasticSpec.of(cluster.spec()).orElseThrow();
+        this.before = ElasticState.of(resources.view(), cluster.id())
+                .orElseGet(() -> ElasticState.first(stored.scale().least()));
+        this.spec = RolloutOverride.isUnfinished(resources, cluster.id(), stored, before)
+                ? stored
+                : stored.overridingRollout(Optional.empty());
+        this.all = all;
+        this.resources = resources;
+        this.context = context;
+        this.loads = loads;
+        this.history = history;
+        this.builder = builder;
+    }
+
+    /** Returns a plan that creates and deletes at most {@code most} instances each. */
+    ReconcilePlan plan(int most) {
+        ReleasePlanner release = new ReleasePlanner(cluster, before, resources, context);
+        Optional<ReleaseRun> run = release.reconcile(builder);
+        if (run.isPresent()) {
+            boolean failed = run.get().state() == ReleaseRun.ReleaseState.FAILED;
+            event(
+                    failed ? Severity.WARNING : Severity.NOTICE,
+                    "cluster_release",
+                    "'%s': %s".formatted(cluster.name(), run.get().message()));
+            return save(before.with(run.get()));
+        }
+        ObservedMembers observedMembers = new ObservedMembers(cluster.id(), resources, all, before, context.time());
+        List<ElasticMember> members =
+                new InternalClients(all, before.drains(), loads).applyTo(observedMembers.members());
+        return hasFailed(members) ? rollBack() : converge(observedMembers, members, release.notice(), most);
+    }
+
+    private ReconcilePlan converge(
+            ObservedMembers observedMembers, List<ElasticMember> observed, Optional<String> notice, int most) {
+        MemberDrainer.Result drains = new MemberDrainer(spec, all.members(), observed, before.drains(), context.time())
+                .reconcile(resources, builder);
+        List<ElasticMember> members = observed.stream()
+                .map(m -> drains.replaceFirst().contains(m.id()) ? m.asDisplaced() : m)
+                .map(m -> drains.leave().contains(m.id()) ? m.asLeaving(context.time()) : m)
+                .toList();
+        boolean blocked = ReleasePlanner.blocks(spec, before);
+        ElasticState sized = before.sized(size(members));
+        int refused = before.refused() > spec.version() ? before.refused() : 0;
+        Optional<ElasticState.Refusal> refusal = before.refusal().filter(_ -> refused != 0);
+        Version wanted = new Version(spec.version(), spec.member());
+        SpreadRebalancer.Result spread =
+                new SpreadRebalancer(resources, spec, members, context.time()).next(before.spread(), sized.size());
+        ReplicaPlanner.Steps steps = steps(sized.size(), members, refused, spread.state());
+        Set<String> removed = steps.remove().stream().limit(most).collect(Collectors.toUnmodifiableSet());
+        all.members().stream().filter(m -> removed.contains(m.id())).forEach(builder::delete);
+        members.stream()
+                .filter(m -> steps.leave().contains(m.id()) && m.isOverdue(spec.lifecycle(), context.time()))
+                .limit(most)
+                .forEach(m -> event(
+                        Severity.WARNING, "instance_replaced", DeadlineNotice.missed(name(m), m, spec.lifecycle())));
+        int fresh = Math.min(steps.make(), most);
+        int again = Math.min(steps.again(), most - fresh);
+        // Until the release command has succeeded, the cluster grows with the previous version or not at all.
+        int last = blocked
+                ? before.proven()
+                        .map(proven -> createInstances(fresh, proven, before.last()))
+                        .orElse(before.last())
+                : createInstances(again, before.proven().orElse(wanted), createInstances(fresh, wanted, before.last()));
+        Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
+        Set<String> outOfService = new HashSet<>(leaving.keySet());
+        outOfService.addAll(drains.state().suspended().keySet());
+        boolean reached = !spec.usesWorkerBalancers()
+                || new LoadBalancerPlanner(cluster, resources, all, context, builder)
+                        .reconcile(
+                                BackendItems.withHealthHost(resources, cluster.id(), spec.listener()),
+                                outOfService,
+                                removed);
+        ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(
+                spec, sized.size(), wanted.number(), members, before.status().state(), resources);
+        List<String> warnings = Stream.of(
+                        RollbackNotice.warning(refusal, context.time()),
+                        spread.warning(),
+                        new SiteDirectory(resources).warning(cluster))
+                .flatMap(Optional::stream)
+                .toList();
+        ElasticState after = new ElasticState(
+                sized.size(),
+                sized.decisions(),
+                last,
+                statusBuilder.isDone() && !blocked ? Optional.of(wanted) : before.proven(),
+                refused,
+                leaving,
+                seen(members, removed),
+                reached
+                        ? explained(statusBuilder.status(warnings, all, observedMembers.fault()), notice, members)
+                        : statusBuilder.withoutLoadBalancer(),
+                statusBuilder.healthyCount(),
+                refusal,
+                spread.state(),
+                drains.state(),
+                before.release());
+        return save(after);
+    }
+
+    /** Adds what the cluster is waiting for: the release command, or the deadline of an instance. */
+    private ClusterStatus explained(ClusterStatus status, Optional<String> release, List<ElasticMember> members) {
+        Optional<String> deadline = members.stream()
+                .filter(m -> m.stays() && m.hasBeen(ElasticState.Presence.SILENT, NOTICE_AFTER, context.time()))
+                .findFirst()
+                .map(m -> DeadlineNotice.pending(name(m), m, spec.lifecycle()));
+        String why = Stream.of(release, Optional.of(status.why()), deadline)
+                .flatMap(Optional::stream)
+                .filter(sentence -> !sentence.isEmpty())
+                .collect(Collectors.joining(" "));
+        boolean failed = before.failedRelease(spec.version()).isPresent();
+        return new ClusterStatus(failed ? ClusterStatus.State.DEGRADED : status.state(), why, status.warnings());
+    }
+
+    private String name(ElasticMember member) {
+        return resources.require(GuestKinds.INSTANCE, member.id()).name();
+    }
+
+    private ReplicaPlanner.Steps steps(int size, List<ElasticMember> members, int refused, SpreadState spread) {
+        Duration drain = Duration.ofSeconds(spec.listener().drainSeconds());
+        Predicate<ElasticMember> mustGo = m -> m.version() == refused || spread.isMoving(m.id());
+        // An old value may have leaked or stopped working, so a lazy cluster does not keep it either.
+        boolean rotated = all.members().stream().anyMatch(m -> SecretBinding.isRotated(m.spec(), spec.member()));
+        ElasticSpec.Rollout wanted = rotated ? spec.rollout().asRolling() : spec.rollout();
+        ElasticSpec.Rollout rollout = ReleasePlanner.blocks(spec, before) ? wanted.paused() : wanted;
+        return new ReplicaPlanner(size, spec.version(), rollout, drain, spec.lifecycle(), context.time(), resources)
+                .next(members.stream()
+                        .map(m -> mustGo.test(m) ? m.asDisplaced() : m)
+                        .toList());
+    }
+
+    /** Makes the last proven version the wanted one. The next pass replaces the failed instances. */
+    private ReconcilePlan rollBack() {
+        Version proven = before.proven().orElseThrow();
+        String message = before.failedRelease(spec.version())
+                .map(run -> RollbackNotice.message(resources, spec, proven.member(), run))
+                .orElseGet(() -> RollbackNotice.message(resources, spec, proven.member(), all.members()));
+        builder.update(cluster, new ElasticClusterSpec(spec.rolledBack(proven.number(), proven.member())));
+        event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
+        return save(before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message)));
+    }
+
+    private ReconcilePlan save(ElasticState after) {
+        Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
+        if (row.isEmpty() || !after.equals(before)) {
+            builder.expect(
+                    ElasticState.row(cluster.id()),
+                    row.map(StoreRow::modRevision).orElse(0L));
+            builder.put(after.put(cluster.id()));
+            emitEvents(after);
+        }
+        return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.healthy(), after.size()));
+    }
+
+    private ElasticState.Decision size(List<ElasticMember> members) {
+        ScalingPolicy policy = spec.scale().at(context.time());
+        Map<String, List<List<InstanceLoadSource.Point>>> points = new HashMap<>();
+        Map<String, List<InstanceLoadSource.Point>> waits = new HashMap<>();
+        for (Resource<InstanceSpec, InstanceStatus> member : all.members()) {
+            String node = member.status().map(InstanceStatus::node).orElse("");
+            waits.put(member.id(), loads.waiting(node, member.id()));
+            String which = isNode() ? "" : member.id();
+            points.put(
+                    member.id(),
+                    metricSources(member)
+                            .map(place -> loads.of(place, which, policy.measure()))
+                            .toList());
+        }
+        List<LoadSample> past = LoadHistory.of(members, points, waits, policy.full(), context.time());
+        history.sample(cluster.id(), before, past, all.balancers(), context.time());
+        Autoscaler.Decision decision = new Autoscaler(policy)
+                .decide(before.size(), past, Duration.between(before.lastChange(false), context.time()));
+        return new ElasticState.Decision(context.time(), before.size(), decision.size(), decision.why());
+    }
+
+    /** Returns whether the instances are cloud servers that report their own metrics as workers. */
+    private boolean isNode() {
+        return spec.runsInCloud() && spec.vpn().isPresent();
+    }
+
+    /** Returns the sources of an instance's metrics: its worker, its load balancers or the cloud. */
+    private Stream<String> metricSources(Resource<InstanceSpec, InstanceStatus> member) {
+        if (isNode()) {
+            return ElasticWorkerSetup.node(resources, member.id()).map(Resource::id).stream();
+        }
+        if (spec.runsInCloud()) {
+            return Stream.of(cluster.id());
+        }
+        return spec.scale().measure() == ScalingPolicy.Metric.CPU
+                ? Stream.of(member.status().map(InstanceStatus::node).orElse(""))
+                : all.balancers().stream()
+                        .filter(balancer -> BalancerDrainer.isReporting(resources, balancer.spec()))
+                        .map(balancer -> balancer.spec().node());
+    }
+
+    /** Returns whether the current version must be rolled back. That needs an earlier version that was healthy. */
+    private boolean hasFailed(List<ElasticMember> members) {
+        if (before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
+            return false;
+        }
+        List<ElasticMember> fresh =
+                members.stream().filter(m -> m.version() == spec.version()).toList();
+        return before.failedRelease(spec.version()).isPresent()
+                || (fresh.stream().noneMatch(ElasticMember::isHealthy)
+                        && fresh.stream().anyMatch(m -> m.isOverdue(spec.lifecycle(), context.time())));
+    }
+
+    /** Creates instances and returns the last sequence number used. */
+    private int createInstances(int count, Version wanted, int last) {
+        if (count == 0) {
+            return last;
+        }
+        String base = DisplayNames.prefix(cluster.name(), MAX_BASE);
+        NodePortAllocator ports = new NodePortAllocator(resources);
+        Optional<IpAddressAllocator> addresses = addresses(wanted);
+        int number = last;
+        for (int made = 0; made < count; made++) {
+            number++;
+            while (resources
+                    .view()
+                    .get(Key.nameRow(GuestKinds.INSTANCE, base + "-" + number))
+                    .isPresent()) {
+                number++;
+            }
+            String id = context.id(cluster.id() + " " + number);
+            InstanceSpec instance = wanted.member()
+                    .ownedBy(
+                            new InstanceSpec.MemberOwner(cluster.id(), wanted.number()),
+                            port(ports, id),
+                            addresses.map(a -> a.next(id)).orElse(""))
+                    .running(spec.vpn().isEmpty());
+            builder.create(ResourceMeta.first(id, base + "-" + number, context.time()), instance);
+        }
+        return number;
+    }
+
+    /** Returns the address allocator, guarding the transaction against concurrent allocations. */
+    private Optional<IpAddressAllocator> addresses(Version wanted) {
+        LaunchSettings setting = wanted.member().setting();
+        if (setting.runsInCloud() || setting.network().isEmpty()) {
+            return Optional.empty();
+        }
+        builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE));
+        return Optional.of(IpAddressAllocator.of(resources, setting.network()));
+    }
+
+    /** Servers in a cloud have addresses of their own, and need no port of a worker. */
+    private PublishedPort port(NodePortAllocator ports, String id) {
+        if (spec.vpn().isPresent()) {
+            int own = spec.runsInCloud() ? ElasticWorkerSetup.PORT : ports.next(id);
+            return new PublishedPort(own, own);
+        }
+        int inside = spec.listener().inside().orElseThrow();
+        return new PublishedPort(spec.runsInCloud() ? inside : ports.next(id), inside);
+    }
+
+    private Map<String, Instant> leaving(List<ElasticMember> members, Set<String> from, Set<String> removed) {
+        Map<String, Instant> leaving = new HashMap<>();
+        for (ElasticMember member : members) {
+            member.leaving().ifPresent(since -> leaving.put(member.id(), since));
+            if (from.contains(member.id())) {
+                leaving.putIfAbsent(member.id(), context.time());
+            }
+        }
+        leaving.keySet().removeAll(removed);
+        return leaving;
+    }
+
+    private static Map<String, ElasticState.Seen> seen(List<ElasticMember> members, Set<String> removed) {
+        Map<String, ElasticState.Seen> seen = new HashMap<>();
+        members.stream().filter(m -> !removed.contains(m.id())).forEach(m -> seen.put(m.id(), m.seen()));
+        return seen;
+    }
+
+    private void emitEvents(ElasticState after) {
+        if (after.size() != before.size()) {
+            ElasticState.Decision last = after.decisions().getLast();
+            event(
+                    Severity.NOTICE,
+                    "cluster_scaled",
+                    "'%s' scales from %d to %s. %s"
+                            .formatted(
+                                    cluster.name(), last.from(), PluralForms.count(last.to(), "instance"), last.why()));
+        }
+        if (after.spread().move().isPresent()
+                && !after.spread().move().equals(before.spread().move())) {
+            event(
+                    Severity.NOTICE,
+                    "cluster_rebalancing",
+                    "'%s' moves one instance to spread them evenly.".formatted(cluster.name()));
+        }
+        Function<ElasticState, Integer> proven =
+                state -> state.proven().map(Version::number).orElse(0);
+        if (proven.apply(before) != 0 && proven.apply(after) > proven.apply(before)) {
+            event(Severity.NOTICE, "rollout_done", "All instances of '%s' are updated.".formatted(cluster.name()));
+        }
+        boolean bad = after.status().state() == ClusterStatus.State.DEGRADED;
+        if (bad != (before.status().state() == ClusterStatus.State.DEGRADED)) {
+            event(
+                    bad ? Severity.WARNING : Severity.NOTICE,
+                    "cluster_state",
+                    "%s %s".formatted(verdict(after), after.status().why()).strip());
+        }
+    }
+
+    private String verdict(ElasticState state) {
+        return state.status().state() == ClusterStatus.State.ACTIVE
+                ? "'%s' has recovered: %s healthy."
+                        .formatted(cluster.name(), ElasticStatusBuilder.instancesAre(state.healthy()))
+                : "'%s' is %s."
+                        .formatted(cluster.name(), state.status().state().name().toLowerCase(Locale.ROOT));
+    }
+
+    private void event(Severity severity, String reason, String text) {
+        context.event(builder, new EventSpec(severity, reason, cluster.key().toString(), text));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.covey.master.elastic.control;
+
+import dev.covey.master.elastic.balancers.BalancerReplicas;
+import dev.covey.master.elastic.balancers.SiteDirectory;
+import dev.covey.master.elastic.control.ElasticController.OwnedResources;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.elastic.ElasticSpec.ListenerSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.elastic.LoadBalancerSpec.Member;
+import dev.covey.model.elastic.LoadBalancerSpec.ServedDomain;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.net.HostPort;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Plans the changes that keep a cluster's load balancers in line with its instances. */
+record LoadBalancerPlanner(
+        Resource<ClusterSpec, ClusterStatus> cluster,
+        Resources resources,
+        OwnedResources all,
+        ReconcileContext situation,
+        TransactionBuilder builder) {
+
+    /**
+     * Creates, updates and deletes load balancers; returns whether any remain.
+     *
+     * @param leaving ids of draining instances
+     * @param gone ids of instances being deleted
+     */
+    boolean reconcile(ListenerSpec spec, Set<String> leaving, Set<String> gone) {
+        SiteDirectory sites = new SiteDirectory(resources);
+        var domains = sites.domainsOf(cluster.id());
+        List<ServedDomain> served = SiteDirectory.served(domains);
+        String account = sites.account(domains);
+        LoadBalancerSpec.Site site = sites.site(cluster, !domains.isEmpty());
+        Function<String, LoadBalancerSpec> on =
+                node -> new LoadBalancerSpec(cluster.id(), node, spec, members(node, leaving, gone), served, account)
+                        .withSite(site);
+        return new BalancerReplicas(resources, situation, builder)
+                .reconcile(cluster.id(), cluster.name(), all.balancers(), on);
+    }
+
+    /** Returns the instances at the addresses that the balancer on a node reaches them at. */
+    private List<Member> members(String node, Set<String> leaving, Set<String> gone) {
+        Optional<NodeSpec> from = resources.get(CoreKinds.NODE, node).map(Resource::spec);
+        return all.members().stream()
+                .filter(i -> !gone.contains(i.id()))
+                .flatMap(i -> member(i, from, leaving.contains(i.id())).stream())
+                .sorted(Comparator.comparing(Member::instance))
+                .toList();
+    }
+
+    private Optional<Member> member(
+            Resource<InstanceSpec, InstanceStatus> instance, Optional<NodeSpec> from, boolean leaving) {
+        return instance.status()
+                .flatMap(status -> resources.get(CoreKinds.NODE, status.node()))
+                .map(Resource::spec)
+                .map(node -> from.map(node::addressFrom).orElse(node.address()))
+                .map(host -> new Member(
+                        instance.id(),
+                        new HostPort(host, instance.spec().ports().getFirst().outside()),
+                        leaving));
+    }
+}

@@ -1,0 +1,92 @@
+package dev.covey.master.elastic.control;
+
+import dev.covey.master.elastic.balancers.FailedChecks;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.SecretBinding;
+import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes an update that was rolled back, for its operation, its event and the cluster status. */
+public final class RollbackNotice {
+
+    private static final Duration SHOWN_FOR = Duration.ofDays(1);
+
+    private RollbackNotice() {}
+
+    /** Names the refused image, the restored one, and an instance whose logs show the cause. */
+    static String message(
+            Resources resources,
+            ElasticSpec refused,
+            InstanceSpec restored,
+            List<Resource<InstanceSpec, InstanceStatus>> members) {
+        String example = members.stream()
+                .filter(i -> i.spec()
+                                .owner()
+                                .flatMap(InstanceSpec.Owner::memberVersion)
+                                .orElseThrow()
+                        == refused.version())
+                .min(Comparator.comparing(i -> i.meta().createdAt()))
+                .map(instance -> example(resources, instance))
+                .orElse("");
+        if (SecretBinding.isRotated(restored, refused.member())) {
+            return ("The update with image '%s' and a secret's new value was rolled back: its instances did not"
+                            + " answer within %s. The cluster keeps image '%s' and the old value until its next roll-out.%s")
+                    .formatted(
+                            image(resources, refused.member()),
+                            DeadlineNotice.startup(refused.lifecycle()),
+                            image(resources, restored),
+                            example);
+        }
+        return "The update with image '%s' was rolled back: its instances did not answer within %s."
+                        .formatted(image(resources, refused.member()), DeadlineNotice.startup(refused.lifecycle()))
+                + " The cluster keeps %s.%s".formatted(kept(resources, refused, restored), example);
+    }
+
+    /** Describes an update whose release command has failed. */
+    static String message(Resources resources, ElasticSpec refused, InstanceSpec restored, ReleaseRun run) {
+        String logs = run.node().isEmpty()
+                ? ""
+                : " See 'covey instance logs %s'.".formatted(ShellWords.lastArgument(run.name()));
+        return "%s The update with image '%s' was rolled back, and the cluster keeps %s.%s"
+                .formatted(run.message(), image(resources, refused.member()), kept(resources, refused, restored), logs);
+    }
+
+    /** The message, while it is recent enough to be a warning. */
+    public static Optional<String> warning(Optional<ElasticState.Refusal> refusal, Instant now) {
+        return refusal.filter(r -> now.isBefore(r.at().plus(SHOWN_FOR))).map(ElasticState.Refusal::message);
+    }
+
+    private static String kept(Resources resources, ElasticSpec refused, InstanceSpec restored) {
+        return refused.member().image().equals(restored.image())
+                ? "its previous environment, command and other settings of instances"
+                : "image '%s'".formatted(image(resources, restored));
+    }
+
+    private static String example(Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
+        String why = FailedChecks.why(resources, instance);
+        String cause = why.isEmpty() ? "" : " %s: %s".formatted(instance.name(), why);
+        return instance.spec().runsInCloud()
+                ? cause
+                : cause + " See 'covey instance logs %s'.".formatted(ShellWords.lastArgument(instance.name()));
+    }
+
+    private static String image(Resources resources, InstanceSpec member) {
+        return member.runsInCloud()
+                ? member.image()
+                : resources
+                        .get(GuestKinds.IMAGE, member.image())
+                        .map(Resource::name)
+                        .orElse(member.image());
+    }
+}

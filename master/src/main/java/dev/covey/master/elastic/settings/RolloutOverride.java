@@ -1,0 +1,56 @@
+package dev.covey.master.elastic.settings;
+
+import dev.covey.master.elastic.settings.ElasticClusterInput.RolloutInput;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ElasticSpec.Rollout;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Settings that hold for one roll-out: until all instances have its version, or another version is set. */
+public final class RolloutOverride {
+
+    /** The field of an update that holds them. */
+    public static final String FIELD = "rolloutOverride";
+
+    private RolloutOverride() {}
+
+    /** Returns whether the current version has yet to reach all instances. */
+    public static boolean isUnfinished(Resources resources, String cluster, ElasticSpec spec, ElasticState state) {
+        return !state.hasProven(spec.version())
+                || resources.list(GuestKinds.INSTANCE).stream()
+                        .flatMap(instance -> instance.spec().owner().stream())
+                        .filter(owner -> owner.cluster().equals(cluster))
+                        .map(InstanceSpec.Owner::memberVersion)
+                        .anyMatch(version -> version.orElse(spec.version()) != spec.version());
+    }
+
+    /**
+     * Returns the settings of the roll-out after an update, unless they are the cluster's.
+     *
+     * @param next the updated spec, without an override
+     * @param fields the update
+     */
+    public static Optional<Rollout> after(ElasticSpec was, ElasticSpec next, ObjectNode fields) {
+        boolean rebalance = next.rollout().rebalance();
+        if (fields.hasNonNull(FIELD)) {
+            FieldChecks.require(fields.get(FIELD).isObject(), FIELD, "must be an object like rollout.");
+            return Optional.of(patched(next.rollout(), fields.get(FIELD), rebalance));
+        }
+        return was.savedRollout()
+                .filter(_ -> was.version() == next.version())
+                .map(_ -> patched(was.rollout(), fields.path("rollout"), rebalance));
+    }
+
+    private static Rollout patched(Rollout base, JsonNode patch, boolean rebalance) {
+        ObjectNode merged = Json.tree(RolloutInput.of(patch.has("mode") ? base.withoutCanary() : base));
+        patch.forEachEntry(merged::set);
+        return Json.readStrict(merged, RolloutInput.class).spec(rebalance);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.covey.master.guests.instances.status;
+
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a worker has reported about the own disks that a restored cluster looks for, in the row {@code o/disks/NODE}. A
+ * worker can claim anything here. The row exists only while there is such a disk.
+ *
+ * @param incarnation of the cluster that received the report
+ * @param found ids of the instances whose disks it has
+ * @param missing ids of the instances that are assigned to it, and whose disks it does not have
+ */
+record ObservedDisks(long incarnation, List<String> found, List<String> missing) {
+
+    static final String PREFIX = "o/disks/";
+
+    /** Returns the reports of this incarnation by the ids of their workers. */
+    static Map<String, ObservedDisks> all(StoreView view) {
+        Map<String, ObservedDisks> all = new TreeMap<>();
+        for (StoreRow row : view.list(PREFIX)) {
+            ObservedDisks report = Json.read(row.value(), ObservedDisks.class);
+            if (report.incarnation() == view.incarnation()) {
+                all.put(row.id(), report);
+            }
+        }
+        return all;
+    }
+}

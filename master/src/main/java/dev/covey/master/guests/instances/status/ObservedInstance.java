@@ -1,0 +1,59 @@
+package dev.covey.master.guests.instances.status;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.ReportedState;
+import dev.covey.model.guests.InstanceExit;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.util.Optional;
+
+/**
+ * What a worker last reported of an instance, in the row {@code o/instance/ID}.
+ *
+ * @param why one sentence if it does not run
+ * @param migration the number of the latest migration that the worker knew of
+ * @param exit the last one since the worker's agent started
+ */
+public record ObservedInstance(
+        String node,
+        ReportedState state,
+        String why,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceStatus.Applied> applied,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> migration,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceExit> exit) {
+
+    /** Creates a report of the state alone. */
+    public ObservedInstance(String node, ReportedState state, String why) {
+        this(node, state, why, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** The prefix of all these rows. */
+    public static final String PREFIX = "o/instance/";
+
+    /** Whether it failed without ever running on this worker, so that it has no data there. */
+    public boolean neverStarted() {
+        return state == ReportedState.UNSTARTABLE;
+    }
+
+    /** The key of an instance's row. */
+    public static String row(String instance) {
+        return PREFIX + instance;
+    }
+
+    /** The last report of an instance. */
+    public static Optional<ObservedInstance> of(StoreView view, String instance) {
+        return view.get(row(instance)).map(ObservedInstance::read);
+    }
+
+    private static ObservedInstance read(StoreRow row) {
+        return Json.read(row.value(), ObservedInstance.class);
+    }
+
+    /** The change that writes it. */
+    public RowMutation put(String instance) {
+        return new RowMutation.Put(row(instance), Json.bytes(this));
+    }
+}

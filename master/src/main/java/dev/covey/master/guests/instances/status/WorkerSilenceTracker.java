@@ -1,0 +1,87 @@
+package dev.covey.master.guests.instances.status;
+
+import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.time.SingletonTimeouts;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/**
+ * Measures how long each worker has been silent in this leader term, because a stored state may predate the last
+ * singleton lease. A worker that speaks and does not hear counts as silent: it is confirmed nothing.
+ *
+ * @param now by the monotonic clock, read before what the store says
+ */
+record WorkerSilenceTracker(NodeLiveness liveness, StoreView view, long now) {
+
+    /** From then on a worker gets no new instances, and its reports prove nothing. */
+    private static final Duration SILENT = Duration.ofSeconds(9);
+
+    /** From then on a worker's replicas are started elsewhere. */
+    private static final Duration LOST = OwnClusterSpec.DEFAULT_NODE_TIMEOUT;
+
+    /** Retry interval for instances of a lost worker that could not be placed. */
+    private static final Duration AGAIN = Duration.ofSeconds(5);
+
+    private static final Duration SOON = Duration.ofMillis(1);
+
+    /** Returns the time since the last contact, or since the leader term began. */
+    private Duration of(String node) {
+        return Duration.ofNanos(now - lastHeard(node));
+    }
+
+    /** When its present silence began, by the monotonic clock. */
+    long lastHeard(String node) {
+        return liveness.lastTwoWayContact(node).orElse(liveness.since());
+    }
+
+    /** Returns whether the worker has been in contact in this leader term. */
+    boolean wasHeard(String node) {
+        return liveness.lastTwoWayContact(node).isPresent();
+    }
+
+    /** Returns whether the worker has missed so many heartbeats that nothing should depend on it. */
+    boolean isSilent(String node) {
+        return isSilentFor(node, SILENT);
+    }
+
+    /** Returns whether the worker has been silent for long enough to replace its replicas. */
+    boolean isLost(String node) {
+        return isSilentFor(node, LOST);
+    }
+
+    /** Returns the timeouts of the longest lease that the worker can hold. */
+    SingletonTimeouts timeouts(String node) {
+        return RecordedLease.of(view, node).timeouts();
+    }
+
+    /** Returns whether the worker's singleton leases should no longer be renewed. */
+    boolean isLeaseRevoked(String node) {
+        return isSilentFor(node, timeouts(node).withdrawn());
+    }
+
+    /** Returns whether the worker's singletons are guaranteed to have stopped. */
+    boolean isLeaseExpired(String node) {
+        return isSilentFor(node, timeouts(node).rescheduled());
+    }
+
+    /** Returns whether the worker has been silent for at least {@code time}. */
+    boolean isSilentFor(String node, Duration time) {
+        return of(node).compareTo(time) >= 0;
+    }
+
+    /** Returns the delay until the next threshold if the worker stays silent. */
+    Duration next(String node) {
+        Duration silent = of(node);
+        Duration next = Stream.of(
+                        SILENT, LOST, timeouts(node).withdrawn(), timeouts(node).rescheduled())
+                .map(threshold -> threshold.minus(silent))
+                .filter(Duration::isPositive)
+                .min(Comparator.naturalOrder())
+                .map(SOON::plus)
+                .orElse(AGAIN);
+        return isLost(node) && next.compareTo(AGAIN) > 0 ? AGAIN : next;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.covey.master.guests.networks;
+
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.NetworkNames;
+import dev.covey.model.guests.SegmentSpec.ClusterService;
+import dev.covey.model.guests.SegmentSpec.Neighbour;
+import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Decides what the names in one private network lead to. If an instance and an elastic cluster have the same host name,
+ * the older one has it, so that creating something never redirects traffic.
+ */
+public final class NetworkDirectory {
+
+    private static final Comparator<Resource<?, ?>> OLDEST_FIRST = Comparator.<Resource<?, ?>, Instant>comparing(
+                    each -> each.meta().createdAt())
+            .thenComparing(Resource::id);
+
+    private final Resources resources;
+    private final List<Resource<InstanceSpec, InstanceStatus>> instances;
+    private final List<Resource<ClusterSpec, ClusterStatus>> clusters;
+
+    /** The oldest instance or cluster of each host name. */
+    private final Map<String, Resource<?, ?>> owners = new HashMap<>();
+
+    /** Reads a network. A cluster that moves to another network stays in this one while it has members here. */
+    public NetworkDirectory(Resources resources, String network) {
+        this.resources = resources;
+        this.instances = resources.list(GuestKinds.INSTANCE).stream()
+                .filter(each -> isIn(each.spec(), network))
+                .toList();
+        Set<String> present =
+                instances.stream().map(NetworkDirectory::clusterOf).collect(Collectors.toSet());
+        this.clusters = resources.list(CoreKinds.CLUSTER).stream()
+                .filter(each -> ElasticSpec.of(each.spec())
+                        .filter(spec -> present.contains(each.id()) || isIn(spec.member(), network))
+                        .isPresent())
+                .sorted(OLDEST_FIRST)
+                .toList();
+        Stream.<Resource<?, ?>>concat(clusters.stream(), instances.stream())
+                .sorted(OLDEST_FIRST)
+                .forEach(each -> owners.putIfAbsent(NetworkNames.host(each.name()), each));
+    }
+
+    private static boolean isIn(InstanceSpec instance, String network) {
+        return !network.isEmpty()
+                && !instance.runsInCloud()
+                && instance.setting().network().equals(network);
+    }
+
+    /** Returns the id of the cluster that an instance is a member of; empty for none. */
+    private static String clusterOf(Resource<InstanceSpec, InstanceStatus> instance) {
+        return instance.spec()
+                .owner()
+                .filter(owner -> owner.isMember())
+                .map(InstanceSpec.Owner::cluster)
+                .orElse("");
+    }
+
+    /** Returns a cluster's host names, the shortest first; none if it is not in the network. */
+    public List<String> names(String cluster) {
+        return clusters.stream()
+                .filter(each -> each.id().equals(cluster))
+                .findFirst()
+                .map(this::names)
+                .orElse(List.of());
+    }
+
+    private List<String> names(Resource<ClusterSpec, ClusterStatus> cluster) {
+        String host = NetworkNames.host(cluster.name());
+        String qualified = NetworkNames.qualified(cluster.name());
+        if (cluster.equals(owners.get(host))) {
+            return List.of(host, qualified);
+        }
+        boolean shadowed = clusters.stream()
+                .takeWhile(other -> !other.id().equals(cluster.id()))
+                .anyMatch(older -> NetworkNames.host(older.name()).equals(host));
+        return List.of(shadowed ? NetworkNames.qualified(cluster.id()) : qualified);
+    }
+
+    /** Returns the instances that are placed on a worker. */
+    List<Resource<InstanceSpec, InstanceStatus>> placed() {
+        return instances.stream()
+                .filter(each ->
+                        !each.status().map(InstanceStatus::node).orElse("").isEmpty())
+                .toList();
+    }
+
+    /** Returns the placed instances, except those whose name belongs to a cluster. */
+    List<Neighbour> neighbours() {
+        Set<String> taken =
+                clusters.stream().flatMap(each -> names(each).stream()).collect(Collectors.toSet());
+        return placed().stream()
+                .filter(each -> !taken.contains(NetworkNames.host(each.name())))
+                .map(each -> new Neighbour(each.name(), each.spec().setting().address()))
+                .sorted(Comparator.comparing(Neighbour::address))
+                .toList();
+    }
+
+    /**
+     * Returns the clusters with their virtual addresses. A new address follows from the name, so that a cluster which
+     * is deleted and created again is where its clients remember it.
+     *
+     * @param before what the workers have now; these addresses stay
+     */
+    List<ClusterService> services(List<ClusterService> before) {
+        Map<String, String> addresses = new HashMap<>();
+        before.forEach(each -> addresses.put(each.cluster(), each.address()));
+        Set<String> taken = new HashSet<>(addresses.values());
+        Map<String, List<Resource<InstanceSpec, InstanceStatus>>> members =
+                placed().stream().collect(Collectors.groupingBy(NetworkDirectory::clusterOf));
+        List<ClusterService> services = new ArrayList<>();
+        for (Resource<ClusterSpec, ClusterStatus> cluster : clusters) {
+            List<String> serving = serving(cluster.id(), members.getOrDefault(cluster.id(), List.of()));
+            Optional.ofNullable(addresses.get(cluster.id()))
+                    .or(() -> allocate(cluster.name(), taken))
+                    .ifPresent(address ->
+                            services.add(new ClusterService(cluster.id(), names(cluster), address, serving)));
+        }
+        return services;
+    }
+
+    private static Optional<String> allocate(String name, Set<String> taken) {
+        Optional<String> free = IntStream.range(0, NetworkNames.SERVICE_ADDRESSES)
+                .mapToObj(step -> NetworkNames.serviceAddress(name.hashCode() + step))
+                .filter(address -> !taken.contains(address))
+                .findFirst();
+        free.ifPresent(taken::add);
+        return free;
+    }
+
+    /** Returns the addresses of the members that are healthy and not draining. */
+    private List<String> serving(String cluster, List<Resource<InstanceSpec, InstanceStatus>> members) {
+        return ElasticState.of(resources.view(), cluster).stream()
+                .flatMap(state -> members.stream().filter(member -> state.takesConnections(member.id())))
+                .map(member -> member.spec().setting().address())
+                .sorted()
+                .toList();
+    }
+}

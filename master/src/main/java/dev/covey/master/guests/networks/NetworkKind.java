@@ -1,0 +1,76 @@
+package dev.covey.master.guests.networks;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.claims.ClaimRegistry;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.Key;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.claims.Claim;
+import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.NetworkSpec;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+
+/** Private networks for instances. */
+public final class NetworkKind {
+
+    private NetworkKind() {}
+
+    /** Returns the declaration. */
+    public static ResourceKind<NetworkSpec, NoStatus> declare() {
+        return ResourceKind.of(GuestKinds.NETWORK, NetworkView.class)
+                .writtenBy(AccessLevel.OPERATOR)
+                .settings(ResourceSettings.of(NetworkSpec.class)
+                        .computing("range", (_, resources) -> freeRange(resources)))
+                .delete("Deletes a network that no instance uses.")
+                .columns(
+                        "Manages private networks for instances.",
+                        Column.of("Range", "range"),
+                        Column.of("Instances", "instances.name"),
+                        Column.of("Addresses", "instances.address"));
+    }
+
+    /** A private network as the API returns it. */
+    public record NetworkView(
+            @JsonUnwrapped ResourceHeader header,
+            @JsonUnwrapped NetworkSpec spec,
+            List<Attachment> instances) {
+
+        /** Builds the view of a stored resource. */
+        public static NetworkView of(Resource<?, ?> resource, NetworkSpec spec, ViewContext context) {
+            return new NetworkView(
+                    ResourceHeader.of(resource),
+                    spec,
+                    context.resources().list(GuestKinds.INSTANCE).stream()
+                            .filter(each -> !each.spec().runsInCloud()
+                                    && each.spec().setting().network().equals(resource.id()))
+                            .map(each -> new Attachment(
+                                    each.id(),
+                                    each.name(),
+                                    each.spec().setting().address()))
+                            .toList());
+        }
+    }
+
+    /** An instance in a network. */
+    public record Attachment(String id, String name, String address) {}
+
+    private static String freeRange(Resources resources) {
+        ClaimRegistry claims = ClaimRegistry.of(resources);
+        var owner = new Claim.Owner(new Key(GuestKinds.NETWORK, ""), "a new network");
+        return NetworkSpec.usualRanges()
+                .filter(range -> claims.isFree(owner.addresses("", range, ClaimUse.NETWORK)))
+                .findFirst()
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_range", "All the usual ranges are in use. Choose a range for this network."))
+                .toString();
+    }
+}

@@ -1,0 +1,29 @@
+package dev.covey.master.vpn;
+
+import dev.covey.model.Key;
+import dev.covey.model.json.Json;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.StoreView;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Counts users by state. They may be 100,000, so it counts again only after a status has changed. Thread-safe. */
+public final class UserStateCounts {
+    private static final String STATUSES = Key.statusPrefix(VpnKinds.USER);
+
+    private long countedAt;
+    private Map<UserStatus.State, Long> counts = Map.of();
+
+    /** Leaves out states without users, and users without a status. */
+    synchronized Map<UserStatus.State, Long> at(StoreView view) {
+        if (!view.holds(new CommitCondition.PrefixUnchanged(STATUSES, countedAt)) || countedAt == 0) {
+            counts = view.list(STATUSES).stream()
+                    .map(row -> Json.read(row.value(), UserStatus.class))
+                    .collect(Collectors.groupingBy(UserStatus::state, Collectors.counting()));
+            countedAt = view.revision();
+        }
+        return counts;
+    }
+}

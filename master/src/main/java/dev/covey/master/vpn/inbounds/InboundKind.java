@@ -1,0 +1,212 @@
+package dev.covey.master.vpn.inbounds;
+
+import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.Resource;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.ValueFormat;
+import dev.covey.model.claims.SharedPorts;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.InboundHop;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.model.vpn.WayIn;
+import dev.covey.pki.keys.RealityKeys;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Inbounds, the ports at which VPN users connect. */
+public record InboundKind(StoreSealer seals, SiteProbe probe) {
+
+    private static final QueryParameter FORCE =
+            QueryParameter.flag("force", "Skips the check that the masquerade site is reachable and speaks TLS 1.3.");
+
+    private static final String OPENED =
+            "Warning: every user of this inbound can now reach {allowedNetworks} on all ports, from behind your firewall.";
+    private static final String REFRESH =
+            "The VPN core keeps running and open connections stay, except with gRPC and XHTTP. After this change,"
+                    + " apps must refresh their subscription to open new ones.";
+
+    private static final String HOP_PORTS =
+            "Open the hops' ports on {hops} in the providers' firewalls; 'covey inbound show' lists them.";
+
+    /** Parts of a request that are read before the rest. */
+    private record WorkerField(String node, Optional<Boolean> ownSite, Optional<WayIn.Protocol> protocol) {}
+
+    private record SiteField(
+            Optional<String> masquerade,
+            Optional<Boolean> ownSite,
+            Optional<Integer> localPort,
+            Optional<List<String>> hopMasquerades) {}
+
+    /** Returns the declaration for callers inside the master, which accept any masquerade site. */
+    public static ResourceKind<InboundSpec, InboundStatus> withoutProbe(StoreSealer seals) {
+        return new InboundKind(seals, _ -> SiteProbe.Finding.GOOD).declare();
+    }
+
+    /** Returns the declaration. */
+    public ResourceKind<InboundSpec, InboundStatus> declare() {
+        return ResourceKind.of(VpnKinds.INBOUND, InboundView.class)
+                .live()
+                .settings(
+                        ResourceSettings.within(
+                                        InboundSettings.class,
+                                        InboundSpec::settings,
+                                        InboundSpec::withSettings,
+                                        this::create)
+                                .computing("port", InboundKind::freePort)
+                                .computing(
+                                        "security",
+                                        (request, _) -> WayDefaults.of(request).usualSecurity())
+                                .computing(
+                                        "cipher",
+                                        (request, _) -> WayDefaults.of(request).usualCipher())
+                                .computing("path", WayDefaults::path)
+                                .completing(new InboundKeys(seals)::complete)
+                                .completing(new HopPlanner(seals)::complete)
+                                .check(InboundKind::check)
+                                .precheck(this::checkSite),
+                        FORCE)
+                .refersTo(VpnKinds.SPLIT_LIST, spec -> spec.settings().splitList())
+                .delete("Deletes an inbound.", (inbound, change) -> {
+                    CommandPreconditions.unlocked(change.resources());
+                    PortSharingCheck.mayLeave(inbound, change.resources());
+                    return change.delete(inbound);
+                })
+                .deletionPlan(
+                        (inbound, views) -> new VpnDeletionPlanner(views.resources(), views.metrics()).inbound(inbound))
+                .afterCreation("It is on node '{nodeName}', port {port}.")
+                .note("create", OPENED, "allowedNetworks")
+                .note("update", OPENED, "allowedNetworks")
+                .note("update", REFRESH, "port", "masquerade", "path", "serverNames")
+                .note("create", HOP_PORTS, "hops")
+                .note("update", HOP_PORTS, "hops")
+                .labelSwitch("probes", "Have workers probe it (the default), or offer it unchecked.")
+                .columns(
+                        "Manages inbounds (VPN entry points on workers).",
+                        Column.of("Node", "nodeName"),
+                        Column.of("Hops", "hopNames"),
+                        Column.of("Port", "port"),
+                        Column.of("Route", "routeName"),
+                        Column.of("Way", "way"),
+                        Column.of("Masquerade", "masquerade"),
+                        Column.of("State", "status.state"),
+                        Column.of("Online", "online"),
+                        Column.of("Why", "status.why"),
+                        Column.text("Traffic", "{bytesPerSecond:traffic}/s").detail(),
+                        Column.text("BitTorrent", "{blockTorrents:blocked/allowed}")
+                                .detail(),
+                        Column.of("Allowed networks", "allowedNetworks").detail(),
+                        Column.of("Ports of hops", "hopPorts").detail(),
+                        Column.text("Split", "{split}[ {splitListName}]").detail(),
+                        Column.text("Port 25", "{allowSmtp:allowed/blocked}").detail(),
+                        Column.of("Idle time-out", "idleTimeoutSeconds", ValueFormat.SECONDS)
+                                .detail(),
+                        Column.of("Connection log", "connectionLogSeconds", ValueFormat.SECONDS)
+                                .detail(),
+                        Column.of("Own site", "ownSite").detail(),
+                        Column.of("Local port", "localPort").detail(),
+                        Column.of("Certificate expires", "certificateExpiresAt", ValueFormat.DATE)
+                                .detail(),
+                        Column.of("Probes", "labels.probes").detail(),
+                        Column.of("Public key", "publicKey").detail());
+    }
+
+    private InboundSpec create(InboundSettings settings, ResourceChange change) {
+        IdGenerator ids = change.context().ids();
+        RealityKeys keys = RealityKeys.generate(ids::secret);
+        SealedSecret sealed = seals.seal(change.key().specRow(), keys.privateKey());
+        if (settings.security() == WayIn.Security.REALITY) {
+            return new InboundSpec(settings, sealed, keys.publicKey(), List.of(RealityKeys.shortId(ids::secret)));
+        }
+        int keyBytes = settings.way().keyBytes();
+        String serverKey = keyBytes == 0 ? "" : Base64.getEncoder().encodeToString(ids.secret(keyBytes));
+        return new InboundSpec(settings, sealed, serverKey, List.of());
+    }
+
+    private static int freePort(ObjectNode request, Resources resources) {
+        WorkerField given = RequestBinder.readPart(request, WorkerField.class);
+        return given.ownSite().orElse(false)
+                ? SharedPorts.TLS
+                : InboundPorts.next(
+                        resources,
+                        resources.find(CoreKinds.NODE, given.node()),
+                        given.protocol().equals(Optional.of(WayIn.Protocol.SHADOWSOCKS)));
+    }
+
+    private static void check(InboundSettings settings, ResourceChange change) {
+        Resources resources = change.resources();
+        CommandPreconditions.unlocked(resources);
+        var old = resources.get(VpnKinds.INBOUND, change.key().id());
+        Optional<InboundSettings> before = old.map(each -> each.spec().settings());
+        boolean sameSharing =
+                before.filter(was -> was.ownSite() == settings.ownSite()).isPresent();
+        if (settings.ownSite()
+                && !(sameSharing && before.orElseThrow().masquerade().equals(settings.masquerade()))) {
+            OwnSiteCheck.check(settings, change);
+        }
+        if (!settings.ownSite()) {
+            old.ifPresent(inbound -> PortSharingCheck.mayLeave(inbound, resources));
+        }
+        PortSharingCheck.check(settings, change);
+        if (old.isEmpty()) {
+            requireWorker(resources.require(CoreKinds.NODE, settings.node()));
+        }
+    }
+
+    private static void requireWorker(Resource<NodeSpec, NodeStatus> node) {
+        if (!node.spec().worker()) {
+            throw CommandPreconditions.conflict(
+                    "not_a_worker",
+                    "Node '%s' is not a worker, so it carries no traffic. Choose a worker.".formatted(node.name()));
+        }
+        NodePurpose.VPN.require("node", node);
+    }
+
+    private void checkSite(WriteRequest write) {
+        SiteField given = RequestBinder.readPart(write.json(), SiteField.class);
+        Optional<String> masquerade = given.masquerade().filter(site -> !site.isEmpty());
+        // Only its worker can reach a site on that worker.
+        boolean local = given.ownSite().orElse(false) || given.localPort().orElse(0) != 0;
+        if (!write.flags().contains(FORCE)) {
+            masquerade.filter(_ -> !local).ifPresent(site -> checkSite("masquerade", site));
+            given.hopMasquerades().orElse(List.of()).stream()
+                    .limit(InboundHop.MAX)
+                    .distinct()
+                    .forEach(site -> checkSite("hopMasquerades", site));
+        }
+    }
+
+    private void checkSite(String field, String site) {
+        SiteProbe.Finding finding = probe.probe(HostPort.parse(field, site, 443));
+        switch (finding) {
+            case GOOD -> {}
+            case NO_TLS_1_3 ->
+                throw CommandPreconditions.conflict(
+                        "masquerade_no_tls13",
+                        "Site '%s' does not support TLS 1.3.".formatted(site) + " Choose another site, or use force.");
+            case UNREACHABLE ->
+                throw CommandPreconditions.conflict(
+                        "masquerade_unreachable",
+                        "Site '%s' is not reachable from this master.".formatted(site)
+                                + " Choose another site, or use force.");
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.covey.master.vpn.inbounds;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.InboundHop;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.model.vpn.WayIn;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** An inbound as the API returns it. */
+public record InboundView(
+        @JsonUnwrapped ResourceHeader header,
+
+        @JsonUnwrapped @JsonIgnoreProperties("shortIds") InboundSettings settings,
+
+        String nodeName,
+        String routeName,
+        List<String> hopNames,
+        List<Integer> hopPorts,
+        String splitListName,
+        String way,
+        boolean legacy,
+        @OmittedIfEmpty Optional<Instant> certificateExpiresAt,
+        String publicKey,
+        List<String> shortIds,
+        Health status,
+        int online,
+        long bytesPerSecond) {
+    /** Builds the view of a stored resource. */
+    public static InboundView of(Resource<?, ?> resource, InboundSpec spec, ViewContext context) {
+        InboundStatus status = resource.status()
+                .map(InboundStatus.class::cast)
+                .orElse(new InboundStatus(InboundStatus.State.PENDING, "Its worker has not reported it yet.", 0));
+        var metrics = context.metrics().inbound(resource.id());
+        return new InboundView(
+                ResourceHeader.of(resource),
+                spec.settings(),
+                context.name(CoreKinds.NODE, spec.node()),
+                context.name(VpnKinds.ROUTE, spec.route()),
+                spec.hops().stream()
+                        .map(hop -> context.resources()
+                                .get(CoreKinds.NODE, hop.node())
+                                .map(Resource::name)
+                                .orElse("(removed)"))
+                        .toList(),
+                spec.hops().stream().map(InboundHop::port).toList(),
+                context.name(VpnKinds.SPLIT_LIST, spec.settings().splitList()),
+                spec.settings().way().title(),
+                spec.settings().way().legacy(),
+                InboundCertificates.expiry(spec),
+                spec.settings().security() == WayIn.Security.REALITY ? spec.publicKey() : "",
+                spec.shortIds(),
+                new Health(status.state(), status.why(), status.observedGeneration(), status.reason()),
+                metrics.map(NodeMetrics.InboundMetrics::online).orElse(0),
+                metrics.map(NodeMetrics.InboundMetrics::bytesPerSecond).orElse(0L));
+    }
+
+    /** Whether the inbound serves users. */
+    public record Health(
+            InboundStatus.State state,
+            String why,
+            long observedGeneration,
+            @OmittedIfEmpty Optional<InboundStatus.Reason> reason) {}
+}

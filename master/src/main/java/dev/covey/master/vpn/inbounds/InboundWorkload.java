@@ -1,0 +1,50 @@
+package dev.covey.master.vpn.inbounds;
+
+import dev.covey.master.cluster.membership.DeleteNode;
+import dev.covey.master.cluster.workloads.WorkloadKind;
+import dev.covey.master.cluster.workloads.WorkloadOutcomes;
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.model.Resource;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the operations on a node do to the inbounds that users connect to there.
+ *
+ * @param metrics says how many users are connected
+ */
+public record InboundWorkload(ClusterMetrics metrics) implements WorkloadKind {
+    @Override
+    public String title() {
+        return "Inbound";
+    }
+
+    @Override
+    public WorkloadOutcomes outcomes() {
+        return new WorkloadOutcomes(
+                "Keeps its connections.",
+                "Its connections end. It serves again when the node is back.",
+                "Leaves all subscriptions. Connected users stay.",
+                "Is deleted.",
+                "Leaves all subscriptions until the node returns.",
+                "Serves the users that the backup has.");
+    }
+
+    @Override
+    public Stream<String> namesOn(Resources resources, String node) {
+        return DeleteNode.inbounds(resources, node).stream().map(Resource::name);
+    }
+
+    @Override
+    public List<String> removalEffects(Resources resources, String node) {
+        var planner = new VpnDeletionPlanner(resources, metrics);
+        var passing = resources.list(VpnKinds.INBOUND).stream()
+                .filter(inbound -> inbound.spec().passes(node))
+                .toList();
+        return Stream.concat(
+                        planner.emptiedRoutes(DeleteNode.inbounds(resources, node)), planner.disconnectedUsers(passing))
+                .toList();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.covey.master.vpn.inbounds;
+
+import dev.covey.master.platform.api.PlanView;
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.model.PluralForms;
+import dev.covey.model.Resource;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.RouteSpec;
+import dev.covey.model.vpn.RouteStatus;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes what deleting inbounds or a route means for users, without changing anything. */
+public record VpnDeletionPlanner(Resources resources, ClusterMetrics metrics) {
+    PlanView inbound(Resource<InboundSpec, InboundStatus> inbound) {
+        var going = List.of(inbound);
+        return PlanView.deletion(
+                going,
+                Stream.concat(emptiedRoutes(going), disconnectedUsers(going)).toList());
+    }
+
+    public PlanView route(Resource<RouteSpec, RouteStatus> route) {
+        List<String> effects = new ArrayList<>();
+        long inbounds = resources.list(VpnKinds.INBOUND).stream()
+                .filter(i -> i.spec().route().equals(route.id()))
+                .count();
+        if (inbounds > 0) {
+            effects.add(PluralForms.count(inbounds, "inbound stays", "inbounds stay")
+                    + " without a route, hidden from users.");
+        }
+        long users = resources.stream(VpnKinds.USER)
+                .filter(u -> u.spec().settings().routes().equals(List.of(route.id())))
+                .count();
+        if (users > 0) {
+            effects.add(PluralForms.count(users, "user") + " may use this route only and will be left with none.");
+        }
+        return PlanView.deletion(List.of(route), effects);
+    }
+
+    Stream<String> emptiedRoutes(List<Resource<InboundSpec, InboundStatus>> going) {
+        Set<String> ids = going.stream().map(Resource::id).collect(Collectors.toSet());
+        Set<String> left = resources.list(VpnKinds.INBOUND).stream()
+                .filter(i -> !ids.contains(i.id()))
+                .map(i -> i.spec().route())
+                .collect(Collectors.toSet());
+        return going.stream()
+                .map(i -> i.spec().route())
+                .filter(route -> !route.isEmpty() && !left.contains(route))
+                .distinct()
+                .flatMap(route -> resources.get(VpnKinds.ROUTE, route).stream())
+                .map(route -> "Route '" + route.name() + "' becomes empty.");
+    }
+
+    Stream<String> disconnectedUsers(List<Resource<InboundSpec, InboundStatus>> going) {
+        int online = going.stream()
+                .flatMap(i -> metrics.inbound(i.id()).stream())
+                .mapToInt(NodeMetrics.InboundMetrics::online)
+                .sum();
+        return online > 0 ? Stream.of(online + " connected users are disconnected.") : Stream.empty();
+    }
+}

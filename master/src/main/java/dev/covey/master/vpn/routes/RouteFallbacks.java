@@ -1,0 +1,193 @@
+package dev.covey.master.vpn.routes;
+
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.kinds.RequestOption;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.master.vpn.inbounds.PortSharingCheck;
+import dev.covey.master.vpn.inbounds.WayDefaults;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.KindDescription;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.json.EnumNames;
+import dev.covey.model.json.Json;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.InboundSettings;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.RouteSpec;
+import dev.covey.model.vpn.RouteStatus;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.model.vpn.WayIn;
+import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Gives each inbound of a route a second way in. It creates one inbound in each transaction, by the rules of
+ * {@code inbounds}, so a repeated request adds only what is missing.
+ */
+public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) {
+
+    private static final KindDescription.Verb VERB = new KindDescription.Verb(
+            "add-fallback",
+            "Gives each inbound of a route a second way in.",
+            "has a fallback",
+            "'covey inbound list' shows its ports.",
+            false);
+
+    /**
+     * The second way.
+     *
+     * @param protocol Its protocol: vless (the default), trojan or shadowsocks.
+     * @param transport Its transport. The default is grpc for VLESS, otherwise tcp.
+     * @param security Either reality, tls or none. The default is reality where possible.
+     * @param serverName The DNS name for TLS, in which {node} stands for a worker's name. Defaults to that of the
+     *     inbound or its worker.
+     * @param selfSigned Signs certificates instead of ordering them by ACME.
+     * @param port Its port. The default is the inbound's if they can share it, otherwise a free one.
+     */
+    public record AddFallbackRequest(
+            @RequestOption(label = "WORD") Optional<WayIn.Protocol> protocol,
+            @RequestOption(label = "WORD") Optional<WayIn.Transport> transport,
+            @RequestOption(label = "WORD") Optional<WayIn.Security> security,
+            @RequestOption(label = "HOST") Optional<String> serverName,
+            @RequestOption Optional<Boolean> selfSigned,
+            @RequestOption Optional<Integer> port) {}
+
+    /** Adds the action to the declaration of routes. */
+    public ResourceKind<RouteSpec, RouteStatus> addTo(ResourceKind<RouteSpec, RouteStatus> routes) {
+        return routes.action(
+                VERB, AddFallbackRequest.class, request -> (route, change) -> plan(request, route, change));
+    }
+
+    private CommandPlan plan(
+            AddFallbackRequest request, Resource<RouteSpec, RouteStatus> route, ResourceChange change) {
+        var members = RouteKind.members(change.resources(), route);
+        if (members.isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "route_empty", "Route '%s' has no inbound yet. Add one first.".formatted(route.name()));
+        }
+        // All requests are written first, so that most refusals come before any change.
+        List<ObjectNode> missing = new ArrayList<>();
+        for (var original : members.stream()
+                .filter(each -> !each.spec().settings().fallback())
+                .toList()) {
+            InboundSettings wanted = settings(request, original, change.resources());
+            FieldChecks.require(
+                    !isAlike(wanted, original.spec().settings()),
+                    "transport",
+                    "must differ from that of inbound '%s'.".formatted(original.name()));
+            if (members.stream()
+                    .map(each -> each.spec().settings())
+                    .noneMatch(each -> each.fallback() && isAlike(each, wanted))) {
+                missing.add(body(request, original, wanted, change.resources()));
+            }
+        }
+        if (missing.isEmpty()) {
+            return change.plan("name " + route.name());
+        }
+        CommandPlan one = inbounds.command("create", WriteRequest.of("", missing.getFirst()))
+                .plan(change.context());
+        CommandPlan plan =
+                CommandPlan.of(one.builder(), route.key(), "name " + route.name() + ", inbound " + one.detail());
+        return missing.size() > 1 ? plan.partial() : plan;
+    }
+
+    private static boolean isAlike(InboundSettings one, InboundSettings other) {
+        return one.node().equals(other.node())
+                && one.hops().equals(other.hops())
+                && one.way().title().equals(other.way().title());
+    }
+
+    /** Everything but the way is copied, so that the fallback leaves at the same place under the same rules. */
+    private static InboundSettings settings(
+            AddFallbackRequest request, Resource<InboundSpec, InboundStatus> original, Resources resources) {
+        InboundSettings first = original.spec().settings();
+        WayIn way = way(request, original);
+        ObjectNode fields = Json.tree(first);
+        fields.setAll(Json.tree(way).put("fallback", true).put("hopPort", 0));
+        if (way.security() != first.security()) {
+            FieldChecks.require(
+                    way.security() != WayIn.Security.REALITY,
+                    "security",
+                    "cannot be reality, because inbound '%s' has no masquerade site.".formatted(original.name()));
+            fields.remove(List.of(
+                    "masquerade",
+                    "ownSite",
+                    "localPort",
+                    "proxyProtocol",
+                    "serverNames",
+                    "selfSigned",
+                    "acmeDirectory"));
+            if (!first.hops().isEmpty() && first.hopMasquerades().isEmpty()) {
+                fields.putArray("hopMasquerades").add(first.masquerade());
+            }
+        }
+        request.selfSigned().ifPresent(on -> fields.put("selfSigned", on));
+        request.port().ifPresent(port -> fields.put("port", port));
+        if (way.security() == WayIn.Security.TLS && (request.serverName().isPresent() || !fields.has("serverNames"))) {
+            var node = resources.require(CoreKinds.NODE, first.node());
+            String name =
+                    request.serverName().orElse(node.spec().publicAddress()).replace("{node}", node.name());
+            FieldChecks.host("serverName", name);
+            FieldChecks.require(
+                    !HostLiterals.isAddress(name),
+                    "serverName",
+                    "must be a DNS name that leads to node '%s'.".formatted(node.name()));
+            fields.putArray("serverNames").add(name);
+        }
+        return Json.read(fields, InboundSettings.class);
+    }
+
+    private static WayIn way(AddFallbackRequest request, Resource<InboundSpec, InboundStatus> original) {
+        WayIn.Protocol protocol = request.protocol().orElse(WayIn.Protocol.VLESS);
+        WayIn.Transport transport = request.transport()
+                .orElse(protocol == WayIn.Protocol.VLESS ? WayIn.Transport.GRPC : WayIn.Transport.TCP);
+        boolean hasSite = !original.spec().settings().masquerade().isEmpty()
+                && request.serverName().isEmpty();
+        return new WayIn(
+                protocol,
+                transport,
+                request.security().orElse(WayDefaults.security(protocol, transport, hasSite)),
+                WayDefaults.path(transport, original.id() + protocol + transport),
+                WayDefaults.cipher(protocol));
+    }
+
+    private static ObjectNode body(
+            AddFallbackRequest request,
+            Resource<InboundSpec, InboundStatus> original,
+            InboundSettings wanted,
+            Resources resources) {
+        String word = EnumNames.of(wanted.protocol() == WayIn.Protocol.VLESS ? wanted.transport() : wanted.protocol());
+        String stem = DisplayNames.abbreviated(original.name(), DisplayNames.MAX_LENGTH - 40);
+        boolean taken =
+                resources.named(VpnKinds.INBOUND, stem + " (" + word + ")").isPresent();
+        ObjectNode body = Json.tree(wanted)
+                .put("name", stem + " (" + (taken ? wanted.way().title() : word) + ")");
+        Optional.ofNullable(original.meta().labels().get("probes"))
+                .ifPresent(off -> body.putObject("labels").put("probes", off));
+        if (request.port().isEmpty()
+                && PortSharingCheck.neighbors(wanted, "", resources).stream()
+                        .anyMatch(other -> PortSharingCheck.obstacle(
+                                        wanted, other.spec().settings())
+                                .isPresent())) {
+            body.remove("port");
+        }
+        if (!wanted.advertise().isEmpty()
+                && (body.path("port").asInt(0) != original.spec().port()
+                        || !wanted.sharesHandshake(original.spec().settings()))) {
+            throw CommandPreconditions.conflict(
+                    "advertised_elsewhere",
+                    "The addresses that inbound '%s' advertises would not lead to this way. Create its fallback with 'covey inbound create --fallback'."
+                            .formatted(original.name()));
+        }
+        return body;
+    }
+}

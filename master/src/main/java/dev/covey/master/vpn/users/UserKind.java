@@ -1,0 +1,220 @@
+package dev.covey.master.vpn.users;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.master.vpn.devices.UserDevices;
+import dev.covey.master.vpn.imported.ImportedView;
+import dev.covey.master.vpn.limits.PlanTerms;
+import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.limits.UserOwnership;
+import dev.covey.master.vpn.routes.RouteKind;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Verb;
+import dev.covey.model.Resource;
+import dev.covey.model.ValueFormat;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.vpn.UserSettings;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** VPN users. What an administrator may set is in {@link UserSettings}. */
+public final class UserKind {
+
+    private static final String COUNTER = "user";
+
+    /** More than the number of users any cluster creates between two backups. */
+    private static final long LEAP = 1_000_000;
+
+    private static final String LINK_HINT = "Get their link with: covey user link %s";
+
+    private UserKind() {}
+
+    /** Returns the declaration. */
+    public static ResourceKind<UserSpec, UserStatus> declare(StoreSealer seals) {
+        return ResourceKind.of(VpnKinds.USER, UserView.class)
+                .writtenBy(AccessLevel.SUPPORT)
+                .live()
+                .openToResellers()
+                .guardedBy(UserOwnership::guard)
+                .refersTo(VpnKinds.PLAN, user -> user.settings().plan().orElse(""))
+                .refersTo(CoreKinds.ADMIN, user -> user.settings().owner().orElse(""))
+                .settings(ResourceSettings.within(
+                                UserSettings.class,
+                                UserSpec::settings,
+                                UserSpec::withSettings,
+                                (settings, change) -> create(
+                                        UserOwnership.ofNewUser(
+                                                settings, change.context().actor()),
+                                        change,
+                                        seals))
+                        .completing(PlanTerms::complete))
+                .afterCreation(LINK_HINT)
+                .delete("Deletes a user and closes their connections.", UserKind::delete)
+                .action(
+                        new Verb(
+                                "reset",
+                                "Resets a user's traffic usage to zero.",
+                                "had their data usage reset",
+                                "",
+                                false),
+                        UserKind::reset)
+                .action(UserTopUps.EXTEND, UserTopUps.ExtendRequest.class, UserTopUps.ExtendRequest::edit)
+                .action(UserTopUps.ADD_DATA, UserTopUps.AddDataRequest.class, UserTopUps.AddDataRequest::edit)
+                .csv("usedBytes", "status.state")
+                .action(
+                        new Verb("forget-devices", "Forgets all devices of a user.", "has no devices now", "", false),
+                        UserKind::forgetDevices)
+                .action(
+                        new Verb("revoke", "Replaces a user's link and credential.", "has a new link", LINK_HINT, true),
+                        (user, change) -> revoke(user, change, seals))
+                .action(
+                        new Verb(
+                                "rotate",
+                                "Replaces a user's credentials and keeps their link.",
+                                "has new credentials",
+                                "",
+                                true),
+                        (user, change) -> rotate(user, change, seals))
+                .columns(
+                        "Manages VPN users and their subscription links.",
+                        Column.of("State", "status.state"),
+                        Column.of("Used", "usedBytes", ValueFormat.TRAFFIC),
+                        Column.of("Limit", "dataLimitBytes", ValueFormat.TRAFFIC)
+                                .orElse("none"),
+                        Column.of("Expires", "expiresAt", ValueFormat.DATE)
+                                .orElse("{holdSeconds:seconds} after first use|never"),
+                        Column.of("Online", "online"),
+                        Column.of("Routes", "routeNames").orElse("all").detail(),
+                        Column.of("Plan", "planName").detail(),
+                        Column.of("Owner", "ownerName").detail(),
+                        Column.of("Next reset", "status.nextResetAt", ValueFormat.DATE)
+                                .detail(),
+                        Column.of("After first use", "holdSeconds", ValueFormat.SECONDS)
+                                .detail(),
+                        Column.of("Imported from", "imported.panel").detail(),
+                        Column.of("Old link", "imported.link").detail(),
+                        Column.of("Imported secrets", "imported.secrets").detail(),
+                        Column.of("Note", "note"));
+    }
+
+    /**
+     * Whether a user may connect.
+     *
+     * @param since When the state last changed.
+     * @param nextResetAt When the usage returns to zero.
+     */
+    public record UserStatusView(
+            UserStatus.State state,
+            Instant since,
+            @OmittedIfEmpty Optional<Instant> nextResetAt) {}
+
+    /** A VPN user as the API returns it. */
+    public record UserView(
+            @JsonUnwrapped ResourceHeader header,
+            long number,
+            @JsonUnwrapped UserSettings settings,
+            long usedBytes,
+            long upBytes,
+            long downBytes,
+            List<String> routeNames,
+            @OmittedIfEmpty Optional<String> planName,
+            @OmittedIfEmpty Optional<String> ownerName,
+            int online,
+            @OmittedIfEmpty Optional<ImportedView> imported,
+            UserStatusView status) {
+
+        /** Builds the view of a stored resource. */
+        public static UserView of(Resource<?, ?> resource, UserSpec spec, ViewContext context) {
+            UsageCounter counter = UsageCounter.of(context.resources().view(), spec.number());
+            var initial = UserStatus.State.of(spec.settings(), 0, Instant.MIN);
+            UserStatus status = resource.status()
+                    .map(UserStatus.class::cast)
+                    .orElse(new UserStatus(initial, resource.meta().createdAt()));
+            return new UserView(
+                    ResourceHeader.of(resource),
+                    spec.number(),
+                    spec.settings(),
+                    counter.used(spec.usedOffsetBytes()),
+                    counter.up(),
+                    counter.down(),
+                    RouteKind.names(spec.settings().routes(), context),
+                    spec.settings().plan().map(id -> context.name(VpnKinds.PLAN, id)),
+                    spec.settings().owner().map(id -> context.name(CoreKinds.ADMIN, id)),
+                    context.onlineUsers().contains(spec.number()) ? 1 : 0,
+                    ImportedView.of(spec, context),
+                    new UserStatusView(status.state(), status.since(), status.nextResetAt()));
+        }
+    }
+
+    /**
+     * Skips user numbers that may have been assigned after the restored state. Workers may still report traffic for
+     * them, which must not be charged to new users.
+     */
+    public static void skipUserNumbers(TransactionBuilder builder) {
+        builder.nextNumber(COUNTER, LEAP);
+    }
+
+    private static UserSpec create(UserSettings settings, ResourceChange change, StoreSealer seals) {
+        long number = change.builder().nextNumber(COUNTER, 1);
+        UserSecrets secrets =
+                UserSecrets.make(change.key(), seals, change.context().ids());
+        change.builder()
+                .put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), change.key().id()));
+        return new UserSpec(number, settings, 0, secrets.credential(), secrets.token(), secrets.hash());
+    }
+
+    private static CommandPlan delete(Resource<UserSpec, UserStatus> user, ResourceChange change) {
+        UserDevices.forgetAll(change.builder(), change.resources().view(), user.id());
+        change.builder()
+                .delete(user)
+                .delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()));
+        return change.plan("name " + user.name());
+    }
+
+    private static CommandPlan reset(Resource<UserSpec, UserStatus> user, ResourceChange change) {
+        long counted =
+                UsageCounter.of(change.resources().view(), user.spec().number()).weighted();
+        if (counted != user.spec().usedOffsetBytes()) {
+            change.builder().update(user, user.spec().withUsageOffset(counted));
+        }
+        return change.plan("usage at " + counted + " bytes");
+    }
+
+    private static CommandPlan forgetDevices(Resource<UserSpec, UserStatus> user, ResourceChange change) {
+        UserDevices.forgetAll(change.builder(), change.resources().view(), user.id());
+        return change.plan("name " + user.name());
+    }
+
+    private static CommandPlan rotate(Resource<UserSpec, UserStatus> user, ResourceChange change, StoreSealer seals) {
+        UserSpec spec = user.spec();
+        var credential =
+                UserSecrets.make(user.key(), seals, change.context().ids()).credential();
+        change.builder().update(user, spec.withSecrets(credential, spec.subscription(), spec.subscriptionHash()));
+        return change.plan("name " + user.name());
+    }
+
+    private static CommandPlan revoke(Resource<UserSpec, UserStatus> user, ResourceChange change, StoreSealer seals) {
+        UserDevices.forgetAll(change.builder(), change.resources().view(), user.id());
+        UserSecrets secrets =
+                UserSecrets.make(user.key(), seals, change.context().ids());
+        change.builder()
+                .update(user, user.spec().withSecrets(secrets.credential(), secrets.token(), secrets.hash()))
+                .delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()))
+                .put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), user.id()));
+        return change.plan("name " + user.name());
+    }
+}

@@ -1,0 +1,79 @@
+package dev.covey.model.elastic;
+
+import dev.covey.model.FieldChecks;
+import java.util.stream.Stream;
+
+/**
+ * How the load balancers of an elastic cluster check its instances and connect to them.
+ *
+ * @param healthHost the Host header of health checks; empty for the cluster's first domain
+ * @param healthStatus the statuses that pass a health check, such as 200-399,401
+ * @param healthIntervalSeconds time between the checks of a healthy instance
+ * @param healthTimeoutSeconds how long an instance may take to answer a check
+ * @param stickySessions whether a cookie keeps each browser on one instance; only for HTTP
+ * @param proxyProtocol the PROXY header that gives instances the client's address; only for TCP
+ */
+public record BackendPolicy(
+        String healthHost,
+        String healthStatus,
+        int healthIntervalSeconds,
+        int healthTimeoutSeconds,
+        boolean stickySessions,
+        ProxyProtocol proxyProtocol) {
+
+    /** The time-out is long because marking a slow, overloaded instance down would shift its load to the others. */
+    public static final BackendPolicy DEFAULT = new BackendPolicy("", "200-399", 1, 5, false, ProxyProtocol.OFF);
+
+    private static final String STATUS_RANGE = "[2-5][0-9]{2}(-[2-5][0-9]{2})?";
+
+    /** The versions of the PROXY protocol. */
+    public enum ProxyProtocol {
+        OFF,
+        V1,
+        V2
+    }
+
+    public BackendPolicy {
+        FieldChecks.that(
+                healthHost.matches("([A-Za-z0-9][A-Za-z0-9._-]{0,252}(:[0-9]{1,5})?)?"),
+                "healthHost",
+                "a host name such as shop.example.org",
+                healthHost);
+        FieldChecks.that(
+                healthStatus.matches("%1$s(,%1$s){0,9}".formatted(STATUS_RANGE))
+                        && Stream.of(healthStatus.split(",", -1)).allMatch(BackendPolicy::ascends),
+                "healthStatus",
+                "up to ten statuses or ranges from 200 to 599, such as 200-399,401",
+                healthStatus);
+        FieldChecks.range("healthIntervalSeconds", healthIntervalSeconds, 1, 300);
+        FieldChecks.range("healthTimeoutSeconds", healthTimeoutSeconds, 1, 60);
+    }
+
+    /** Returns a copy whose checks send this host, unless one is set. */
+    public BackendPolicy orHealthHost(String host) {
+        return new BackendPolicy(
+                healthHost.isEmpty() ? host : healthHost,
+                healthStatus,
+                healthIntervalSeconds,
+                healthTimeoutSeconds,
+                stickySessions,
+                proxyProtocol);
+    }
+
+    /** Refuses the settings that would have no effect on a listener. */
+    void checkFits(boolean http, String healthPath) {
+        String needsPath = "needs a health path. Without one, checks only connect.";
+        FieldChecks.require(healthHost.isEmpty() || !healthPath.isEmpty(), "healthHost", needsPath);
+        FieldChecks.require(
+                healthStatus.equals(DEFAULT.healthStatus) || !healthPath.isEmpty(), "healthStatus", needsPath);
+        FieldChecks.require(http || !stickySessions, "stickySessions", "cannot be used with protocol tcp.");
+        FieldChecks.require(
+                !http || proxyProtocol == ProxyProtocol.OFF,
+                "proxyProtocol",
+                "needs protocol tcp. With http, X-Forwarded-For has the client's address.");
+    }
+
+    private static boolean ascends(String range) {
+        return range.substring(0, 3).compareTo(range.substring(range.length() - 3)) <= 0;
+    }
+}

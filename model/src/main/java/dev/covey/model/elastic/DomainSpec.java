@@ -1,0 +1,87 @@
+package dev.covey.model.elastic;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceLookup;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.claims.Claim;
+import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.claims.Claimant;
+import dev.covey.model.claims.SharedPorts;
+import dev.covey.model.cluster.AcmeSettings;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.StoredCertificate;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.net.SiteAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A domain under which an elastic cluster or a single instance is served. The resource's name is a {@link SiteAddress}.
+ *
+ * @param cluster id of the elastic cluster; empty if the domain belongs to an instance
+ * @param instance id of the instance; empty if the domain belongs to a cluster
+ * @param port inside the instance; 0 for a cluster
+ * @param passthrough whether the application ends TLS, so that there is no certificate
+ * @param allowHttp whether plain HTTP is served instead of redirected
+ * @param acme the certificate's issuer; absent for an uploaded certificate
+ * @param certificate absent until one is issued or uploaded
+ */
+public record DomainSpec(
+        String cluster,
+        String instance,
+        int port,
+        boolean passthrough,
+        boolean allowHttp,
+        Optional<AcmeSettings> acme,
+        Optional<StoredCertificate> certificate)
+        implements ResourceSpec, Claimant {
+
+    /** The type of the operation that obtains the certificate. */
+    public static final String OPERATION = "domain-certificate";
+
+    public DomainSpec {
+        FieldChecks.require(cluster.isEmpty() != instance.isEmpty(), "cluster", "or instance is required, not both.");
+        FieldChecks.id("cluster", cluster + instance);
+        FieldChecks.require(
+                !passthrough || !allowHttp, "allowHttp", "cannot be used with pass-through, which serves only TLS.");
+    }
+
+    /** Returns the id of its cluster or instance. */
+    public String owner() {
+        return cluster.isEmpty() ? instance : cluster;
+    }
+
+    /** Returns a copy with the given certificate. */
+    public DomainSpec with(StoredCertificate other) {
+        return issuedBy(acme, Optional.of(other));
+    }
+
+    /** Returns a copy with another source of its certificate. */
+    public DomainSpec issuedBy(Optional<AcmeSettings> issuer, Optional<StoredCertificate> other) {
+        return new DomainSpec(cluster, instance, port, passthrough, allowHttp, issuer, other);
+    }
+
+    /** Returns a copy that serves or redirects plain HTTP. */
+    public DomainSpec allowingHttp(boolean allow) {
+        return new DomainSpec(cluster, instance, port, passthrough, allow, acme, certificate);
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+
+        SiteAddress address = SiteAddress.parse(self.name());
+        Claim name = Claim.Owner.of(self)
+                .hostName(address.host(), address.isWildcard() ? ClaimUse.WILDCARD_DOMAIN : ClaimUse.DOMAIN);
+        // The first domain opens the TLS port of its cluster, or makes its instance a site.
+        Stream<Claim> ports = instance.isEmpty()
+                ? others.get(CoreKinds.CLUSTER, cluster).stream()
+                        .flatMap(owner -> ElasticSpec.of(owner.spec()).stream()
+                                .flatMap(spec -> spec.claims(Claim.Owner.of(owner), true, others)))
+                : others.get(GuestKinds.INSTANCE, instance).stream()
+                        .flatMap(owner -> LoadBalancerSpec.wantedClaims(
+                                SharedPorts.BOTH, Claim.Owner.of(owner).part("the site of"), List.of(), others));
+        return Stream.concat(Stream.of(name), ports);
+    }
+}

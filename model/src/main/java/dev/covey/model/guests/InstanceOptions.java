@@ -1,0 +1,98 @@
+package dev.covey.model.guests;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.model.guests.storage.VolumeMount;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The settings that only a standalone instance on a worker has.
+ *
+ * @param size its own size, which takes the place of a flavor
+ * @param shutdownSeconds how long it may take to shut down before it is killed; 0 for the default
+ * @param bootOrder it starts after the instances on its worker that have a lower number; 0 for none
+ * @param bootDelaySeconds how long instances with a higher boot order wait after its start
+ * @param sshKey one line of {@code authorized_keys}, in addition to the keypair; empty for none
+ * @param machine present for a virtual machine
+ */
+public record InstanceOptions(
+        Optional<FlavorSpec> size,
+        RestartPolicy restart,
+        int shutdownSeconds,
+        int bootOrder,
+        int bootDelaySeconds,
+        List<VolumeMount> volumes,
+        String sshKey,
+        Optional<MachineSettings> machine) {
+
+    /** The options of an instance that sets none. */
+    public static final InstanceOptions DEFAULT =
+            new InstanceOptions(Optional.empty(), RestartPolicy.ALWAYS, 0, 0, 0, List.of(), "", Optional.empty());
+
+    /** The upper bound of the shutdown timeout and the boot delay. */
+    public static final int MAX_SECONDS = 3600;
+
+    /** The highest boot order. */
+    public static final int MAX_BOOT_ORDER = 1000;
+
+    private static final int MAX_VOLUMES = 16;
+
+    /** What a worker does when an instance exits or powers itself off. */
+    public enum RestartPolicy {
+        ALWAYS,
+        ON_FAILURE,
+        NEVER
+    }
+
+    public InstanceOptions {
+        FieldChecks.range("shutdownSeconds", shutdownSeconds, 0, MAX_SECONDS);
+        FieldChecks.range("bootOrder", bootOrder, 0, MAX_BOOT_ORDER);
+        FieldChecks.range("bootDelaySeconds", bootDelaySeconds, 0, MAX_SECONDS);
+        volumes = List.copyOf(volumes);
+        FieldChecks.maxCount("volumes", volumes.size(), MAX_VOLUMES);
+        List<String> paths = volumes.stream()
+                .map(VolumeMount::path)
+                .filter(path -> !path.isEmpty())
+                .toList();
+        FieldChecks.require(Set.copyOf(paths).size() == paths.size(), "path", "is already used by another volume.");
+        sshKey = sshKey.isEmpty() ? "" : new KeypairSpec(sshKey).publicKey();
+    }
+
+    /** Returns a copy with other volumes. */
+    public InstanceOptions withVolumes(List<VolumeMount> others) {
+        return new InstanceOptions(
+                size, restart, shutdownSeconds, bootOrder, bootDelaySeconds, others, sshKey, machine);
+    }
+
+    /** Returns the worker's bridges that a virtual machine joins. */
+    public List<String> bridges() {
+        return machine.map(MachineSettings::bridges).orElse(List.of());
+    }
+
+    /** Returns a copy that joins no bridge. */
+    public InstanceOptions withoutBridges() {
+        return new InstanceOptions(
+                size,
+                restart,
+                shutdownSeconds,
+                bootOrder,
+                bootDelaySeconds,
+                volumes,
+                sshKey,
+                machine.map(old -> new MachineSettings(old.firmware(), old.cpuModel(), List.of())));
+    }
+
+    /** Returns a copy with another shutdown timeout. */
+    public InstanceOptions withShutdownSeconds(int seconds) {
+        return new InstanceOptions(size, restart, seconds, bootOrder, bootDelaySeconds, volumes, sshKey, machine);
+    }
+
+    /** Returns the id of a virtual machine's root volume. */
+    public Optional<String> rootVolume() {
+        return volumes.stream()
+                .filter(VolumeMount::isRoot)
+                .map(VolumeMount::volume)
+                .findFirst();
+    }
+}

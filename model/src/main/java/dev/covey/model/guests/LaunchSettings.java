@@ -1,0 +1,94 @@
+package dev.covey.model.guests;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.model.SealedSecret;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where an instance is, and what it is given there beside its image.
+ *
+ * @param cloud id of the cloud whose server it is; empty for this cluster's own workers
+ * @param network that it is in: its id on workers, where it may be empty for none; in a cloud its name or id
+ * @param address its own in that network, on workers; it keeps it wherever it is moved to
+ * @param keypair whose key can log in: its id on workers, its name in a cloud; empty for none
+ * @param userData a script that runs before all else, or what cloud-init is to do; sealed as the environment is
+ * @param privileges what its container may do; always the default in a cloud
+ * @param cpuReporting whether a reporter is added to the user data of a server in a cloud
+ * @param secrets the secrets that its container gets, in the order of their targets
+ */
+public record LaunchSettings(
+        String cloud,
+        String network,
+        String address,
+        String keypair,
+        Optional<SealedSecret> userData,
+        ContainerPrivileges privileges,
+        CpuReporting cpuReporting,
+        List<SecretBinding> secrets) {
+    /** How a server reports its CPU usage. It is fixed, because new user data replaces a server. */
+    public enum CpuReporting {
+        NONE,
+        /** A script writes it to the serial console. */
+        CONSOLE
+    }
+
+    /** Runs on workers, without a network, key pair or user data. */
+    public static final LaunchSettings NONE = new LaunchSettings("", "", "", "", Optional.empty());
+
+    /** Maximum size of user data that OpenStack Nova accepts. */
+    public static final int MAX_USER_DATA = 48 * 1024;
+
+    private static final int MAX_LENGTH = 255;
+
+    /** With the default privileges and no reporter. */
+    public LaunchSettings(
+            String cloud, String network, String address, String keypair, Optional<SealedSecret> userData) {
+        this(cloud, network, address, keypair, userData, ContainerPrivileges.DEFAULT, CpuReporting.NONE);
+    }
+
+    /** Without secrets. */
+    public LaunchSettings(
+            String cloud,
+            String network,
+            String address,
+            String keypair,
+            Optional<SealedSecret> userData,
+            ContainerPrivileges privileges,
+            CpuReporting cpuReporting) {
+        this(cloud, network, address, keypair, userData, privileges, cpuReporting, List.of());
+    }
+
+    public LaunchSettings {
+        secrets = List.copyOf(secrets);
+        SecretBinding.check(secrets);
+        FieldChecks.text("cloud", cloud, 0, FieldChecks.MAX_ID);
+        FieldChecks.text("backendNetwork", network, cloud.isEmpty() ? 0 : 1, MAX_LENGTH);
+        FieldChecks.text("keypair", keypair, 0, MAX_LENGTH);
+        FieldChecks.require(
+                address.isEmpty() || (cloud.isEmpty() && !network.isEmpty()),
+                "address",
+                "can be set only for an instance in a private network on the workers.");
+    }
+
+    /** Returns whether the instance is a cloud server rather than a container on a worker. */
+    public boolean runsInCloud() {
+        return !cloud.isEmpty();
+    }
+
+    /** Returns a copy with the given user data. */
+    public LaunchSettings with(SealedSecret other) {
+        return new LaunchSettings(
+                cloud, network, address, keypair, Optional.of(other), privileges, cpuReporting, secrets);
+    }
+
+    /** Returns a copy with other secrets. */
+    public LaunchSettings withSecrets(List<SecretBinding> others) {
+        return new LaunchSettings(cloud, network, address, keypair, userData, privileges, cpuReporting, others);
+    }
+
+    /** Returns a copy with the given IP address. */
+    public LaunchSettings at(String own) {
+        return new LaunchSettings(cloud, network, own, keypair, userData, privileges, cpuReporting, secrets);
+    }
+}

@@ -1,0 +1,192 @@
+package dev.covey.model.guests;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceLookup;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.claims.Claim;
+import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.claims.Claimant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An instance that runs on a worker, as a container or as a virtual machine.
+ *
+ * @param image its id; empty for a virtual machine that needs only its root volume
+ * @param flavor its id; empty if the instance has a size of its own
+ * @param command the program and its arguments; empty for the image's default
+ * @param environment variables, whose values may be secrets
+ * @param placement placement constraints
+ * @param kind what happens to the container when its worker is lost
+ */
+public record WorkerInstanceSpec(
+        String image,
+        String flavor,
+        boolean running,
+        List<String> command,
+        Map<String, SealedSecret> environment,
+        List<PublishedPort> ports,
+        Placement placement,
+        InstanceClass kind,
+        Optional<Owner> owner,
+        LaunchSettings setting,
+        InstanceOptions options)
+        implements InstanceSpec, Claimant {
+
+    static final int MAX_TEXT_LENGTH = 4096;
+    private static final int MAX_ENTRIES = 64;
+    private static final int MAX_PORTS = 32;
+
+    /** Creates an instance with the default options. */
+    public WorkerInstanceSpec(
+            String image,
+            String flavor,
+            boolean running,
+            List<String> command,
+            Map<String, SealedSecret> environment,
+            List<PublishedPort> ports,
+            Placement placement,
+            InstanceClass kind,
+            Optional<Owner> owner,
+            LaunchSettings setting) {
+        this(
+                image,
+                flavor,
+                running,
+                command,
+                environment,
+                ports,
+                placement,
+                kind,
+                owner,
+                setting,
+                InstanceOptions.DEFAULT);
+    }
+
+    /** Creates an instance with the default options and without an owner. */
+    public WorkerInstanceSpec(
+            String image,
+            String flavor,
+            boolean running,
+            List<String> command,
+            Map<String, SealedSecret> environment,
+            List<PublishedPort> ports,
+            Placement placement,
+            InstanceClass kind,
+            LaunchSettings setting) {
+        this(image, flavor, running, command, environment, ports, placement, kind, Optional.empty(), setting);
+    }
+
+    public WorkerInstanceSpec {
+        FieldChecks.require(!setting.runsInCloud(), "cloud", "cannot be set for a container.");
+        if (!image.isEmpty() || options.rootVolume().isEmpty()) {
+            FieldChecks.id("image", image);
+        }
+        if (options.size().isEmpty()) {
+            FieldChecks.id("flavor", flavor);
+        }
+        command = List.copyOf(command);
+        FieldChecks.maxCount("command", command.size(), MAX_ENTRIES);
+        command.forEach(word -> FieldChecks.require(
+                InstanceSpec.isText(word), "command", "must have arguments of at most 4096 characters, without NUL."));
+        environment = Map.copyOf(environment);
+        FieldChecks.maxCount("environment", environment.size(), MAX_ENTRIES);
+        for (String name : environment.keySet()) {
+            boolean plain = name.matches("[A-Za-z_][A-Za-z0-9_]{0,127}");
+            FieldChecks.that(plain, "environment", "names of letters, digits and _", name);
+        }
+        for (SecretBinding secret : setting.secrets()) {
+            FieldChecks.require(
+                    !environment.containsKey(secret.target()),
+                    "secrets",
+                    "cannot set %s, which the environment also sets. Remove one of them.".formatted(secret.target()));
+        }
+        ports = List.copyOf(ports);
+        FieldChecks.maxCount("ports", ports.size(), MAX_PORTS);
+        FieldChecks.require(
+                ports.stream().map(PublishedPort::outside).distinct().count() == ports.size(),
+                "ports",
+                "cannot use a worker port twice.");
+    }
+
+    @Override
+    public WorkerInstanceSpec running(boolean now) {
+        return new WorkerInstanceSpec(
+                image, flavor, now, command, environment, ports, placement, kind, owner, setting, options);
+    }
+
+    /** Returns a copy with other options. */
+    public WorkerInstanceSpec with(InstanceOptions others) {
+        return new WorkerInstanceSpec(
+                image, flavor, running, command, environment, ports, placement, kind, owner, setting, others);
+    }
+
+    /** Returns a copy with other launch settings. */
+    public WorkerInstanceSpec with(LaunchSettings others) {
+        return new WorkerInstanceSpec(
+                image, flavor, running, command, environment, ports, placement, kind, owner, others, options);
+    }
+
+    /** Returns a copy with other placement constraints. */
+    public WorkerInstanceSpec with(Placement other) {
+        return new WorkerInstanceSpec(
+                image, flavor, running, command, environment, ports, other, kind, owner, setting, options);
+    }
+
+    /** Returns a running copy with an additional variable. */
+    public WorkerInstanceSpec started(String variable, SealedSecret value) {
+        Map<String, SealedSecret> more = new HashMap<>(environment);
+        more.put(variable, value);
+        return new WorkerInstanceSpec(
+                image, flavor, true, command, more, ports, placement, kind, owner, setting, options);
+    }
+
+    /** Returns an instance of this template that runs another command. It never moves, or it could run twice. */
+    public WorkerInstanceSpec runningOnce(ReleaseOwner cluster, List<String> other, String address) {
+        return new WorkerInstanceSpec(
+                image,
+                flavor,
+                true,
+                other,
+                environment,
+                List.of(),
+                placement,
+                InstanceClass.KEEP,
+                Optional.of(cluster),
+                setting.at(address),
+                options);
+    }
+
+    @Override
+    public WorkerInstanceSpec ownedBy(Owner cluster, PublishedPort port, String address) {
+        return new WorkerInstanceSpec(
+                image,
+                flavor,
+                running,
+                command,
+                environment,
+                List.of(port),
+                placement,
+                kind,
+                Optional.of(cluster),
+                setting.at(address),
+                options);
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+
+        String worker = self.status()
+                .map(status -> ((InstanceStatus) status).node())
+                .filter(node -> !node.isEmpty())
+                .orElse(placement.node());
+        ClaimUse use = running ? ClaimUse.INSTANCE : ClaimUse.STOPPED_INSTANCE;
+        return ports.stream()
+                .map(port ->
+                        Claim.Owner.of(self).port(worker, port.outside(), use).waiting(!running));
+    }
+}

@@ -1,0 +1,62 @@
+package dev.covey.model.guests.storage;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.model.OmitsAbsentFields;
+import dev.covey.model.ResourceSpec;
+import java.util.Optional;
+
+/**
+ * An image from which instances are created. Its content is stored on the masters' disks, not in the database.
+ *
+ * @param digest SHA-256 of the content, hexadecimal
+ * @param bytes size of the content
+ * @param layout the file format
+ * @param complete whether the upload is complete
+ * @param snapshotOf the name of the instance whose disk it was made from; absent for other images
+ */
+@OmitsAbsentFields
+public record ImageSpec(String digest, long bytes, Layout layout, boolean complete, Optional<String> snapshotOf)
+        implements ResourceSpec {
+
+    /** Maximum image size: 64 GiB. */
+    public static final long MAX_BYTES = 64L << 30;
+
+    /** The supported file formats. */
+    public enum Layout {
+        /** A tar of the kind that {@code docker save} and {@code podman save} write. */
+        ARCHIVE,
+        /** A tar of a root file system. */
+        ROOT,
+        /** The disk of a virtual machine, in QEMU's format. */
+        QCOW2,
+        /** The disk of a virtual machine, byte for byte. */
+        RAW,
+        /** An installation medium for a virtual machine. */
+        ISO;
+
+        /** Returns whether instances of such an image are virtual machines. */
+        public boolean isMachine() {
+            return isDisk() || this == ISO;
+        }
+
+        /** Returns whether such an image can fill a volume. */
+        public boolean isDisk() {
+            return this == QCOW2 || this == RAW;
+        }
+    }
+
+    public ImageSpec {
+        FieldChecks.that(digest.matches("[0-9a-f]{64}"), "digest", "64 hexadecimal digits", digest);
+        FieldChecks.range("bytes", bytes, 1, MAX_BYTES);
+    }
+
+    /** Creates an image that is no snapshot. */
+    public ImageSpec(String digest, long bytes, Layout layout, boolean complete) {
+        this(digest, bytes, layout, complete, Optional.empty());
+    }
+
+    /** Returns a copy marked as completely uploaded. */
+    public ImageSpec asUploaded() {
+        return new ImageSpec(digest, bytes, layout, true, snapshotOf);
+    }
+}

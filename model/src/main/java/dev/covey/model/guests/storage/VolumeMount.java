@@ -1,0 +1,44 @@
+package dev.covey.model.guests.storage;
+
+import dev.covey.model.DisplayNames;
+import dev.covey.model.FieldChecks;
+
+/**
+ * A volume that is attached to an instance.
+ *
+ * @param volume its id
+ * @param path the mount point in a container; for a virtual machine {@link #ROOT} or empty
+ * @param serial by which a virtual machine knows the disk, if that is not the volume's name
+ */
+public record VolumeMount(String volume, String path, String serial) {
+
+    /** The path of a virtual machine's root disk. */
+    public static final String ROOT = "/";
+
+    public VolumeMount {
+        FieldChecks.id("volume", volume);
+        FieldChecks.text("serial", serial, 0, DisplayNames.MAX_LENGTH);
+        boolean plain = path.length() <= 255
+                && path.matches("/?|(/[A-Za-z0-9_.@+-]+)+")
+                && !(path + "/").matches(".*/\\.\\.?/.*");
+        FieldChecks.that(plain, "path", "an absolute path such as /var/lib/data", path);
+    }
+
+    /** Creates a mount whose disk is known by the volume's name. */
+    public VolumeMount(String volume, String path) {
+        this(volume, path, "");
+    }
+
+    /** Returns by which serial number a virtual machine knows the disk, for example in its fstab. */
+    public String serialOr(String volumeName) {
+        if (isRoot()) {
+            return "root";
+        }
+        return serial.isEmpty() ? volumeName : serial;
+    }
+
+    /** Returns whether this is the disk that a virtual machine boots from. */
+    public boolean isRoot() {
+        return path.equals(ROOT);
+    }
+}

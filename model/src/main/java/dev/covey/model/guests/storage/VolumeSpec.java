@@ -1,0 +1,137 @@
+package dev.covey.model.guests.storage;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.model.OmitsAbsentFields;
+import dev.covey.model.ResourceSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A disk of a fixed size that outlives instances. A virtual machine sees it as a disk, a container as a mounted file
+ * system.
+ *
+ * @param bytes its size, a multiple of {@link #ALIGNMENT}; it can only grow
+ * @param pool id of its pool; empty for the default pool
+ * @param instance id of the instance that it is attached to; empty for none
+ * @param holdsData whether anything can have been written to it
+ * @param filling id of the operation that is writing its content; it cannot be attached meanwhile
+ * @param deleting whether a worker is deleting it from its shared pool
+ */
+public record VolumeSpec(
+        long bytes,
+        String pool,
+        Origin origin,
+        String instance,
+        boolean holdsData,
+        Optional<Replication> replication,
+        List<VolumeSnapshot> snapshots,
+        String filling,
+        boolean deleting)
+        implements ResourceSpec {
+
+    /** The unit of volume sizes: 4 MiB, the default extent of LVM. */
+    public static final long ALIGNMENT = 4L << 20;
+
+    /** The largest volume: 16 TiB less one unit, the largest file on ext4. */
+    public static final long MAX_BYTES = (16L << 40) - ALIGNMENT;
+
+    /** The smallest volume that can hold a container's file system, XFS. */
+    public static final long MIN_FILE_SYSTEM_BYTES = 300L << 20;
+
+    /** How many snapshots a volume may have. */
+    public static final int MAX_SNAPSHOTS = 32;
+
+    /**
+     * Where a volume starts, and with what content.
+     *
+     * @param node id of its first worker; empty to follow the first instance that uses it
+     * @param image id of the disk image that fills it; empty for zeros
+     * @param copy an existing copy on that worker, left behind by a failover; empty for none
+     */
+    public record Origin(String node, String image, String copy) {}
+
+    /**
+     * Periodic copying of a volume to a second worker.
+     *
+     * @param node id of that worker
+     * @param maxLossMinutes the most that a failover may lose, if that was set; see {@link #maxLoss}
+     */
+    @OmitsAbsentFields
+    public record Replication(String node, int everyMinutes, Optional<Integer> maxLossMinutes) {
+
+        /** The longest interval: one week. */
+        public static final int MAX_MINUTES = 7 * 24 * 60;
+
+        /** The highest limit on data loss: one year. */
+        public static final int MAX_LOSS_MINUTES = 365 * 24 * 60;
+
+        public Replication {
+            FieldChecks.range("replicateEveryMinutes", everyMinutes, 1, MAX_MINUTES);
+            maxLossMinutes.ifPresent(minutes -> FieldChecks.range("maxDataLossMinutes", minutes, 0, MAX_LOSS_MINUTES));
+        }
+
+        /** Creates a replication with the default limit on data loss. */
+        public Replication(String node, int everyMinutes) {
+            this(node, everyMinutes, Optional.empty());
+        }
+
+        /** Returns the longest span of writes that a failover may lose; by default twice the interval. */
+        public Duration maxLoss() {
+            return Duration.ofMinutes(maxLossMinutes.orElse(2 * everyMinutes));
+        }
+    }
+
+    /**
+     * The content of a volume at one time.
+     *
+     * @param bytes the volume's size at that time
+     * @param failovers the volume's count at that time; snapshots do not survive a failover
+     */
+    public record VolumeSnapshot(String id, String name, Instant at, long bytes, int failovers) {}
+
+    public VolumeSpec {
+        FieldChecks.range("bytes", bytes, 1, MAX_BYTES);
+        bytes = Math.ceilDiv(bytes, ALIGNMENT) * ALIGNMENT;
+        snapshots = List.copyOf(snapshots);
+        FieldChecks.maxCount("snapshots", snapshots.size(), MAX_SNAPSHOTS);
+    }
+
+    /** Returns a new, detached volume. */
+    public static VolumeSpec of(long bytes, String pool, Origin origin) {
+        boolean filled = !origin.image().isEmpty() || !origin.copy().isEmpty();
+        return new VolumeSpec(bytes, pool, origin, "", filled, Optional.empty(), List.of(), "", false);
+    }
+
+    /** Returns a copy that is attached to an instance, or detached if the id is empty. */
+    public VolumeSpec attachedTo(String other) {
+        return new VolumeSpec(
+                bytes, pool, origin, other, holdsData || !other.isEmpty(), replication, snapshots, filling, deleting);
+    }
+
+    /** Returns a copy with another size. */
+    public VolumeSpec withBytes(long other) {
+        return new VolumeSpec(other, pool, origin, instance, holdsData, replication, snapshots, filling, deleting);
+    }
+
+    /** Returns a copy with another replication, or none. */
+    public VolumeSpec withReplication(Optional<Replication> other) {
+        return new VolumeSpec(bytes, pool, origin, instance, holdsData, other, snapshots, filling, deleting);
+    }
+
+    /** Returns a copy with other snapshots. */
+    public VolumeSpec withSnapshots(List<VolumeSnapshot> others) {
+        return new VolumeSpec(bytes, pool, origin, instance, holdsData, replication, others, filling, deleting);
+    }
+
+    /** Returns a copy that an operation is filling, or that is complete if the id is empty. */
+    public VolumeSpec filledBy(String operation) {
+        return new VolumeSpec(bytes, pool, origin, instance, true, replication, snapshots, operation, deleting);
+    }
+
+    /** Returns a detached copy that is marked for deletion. */
+    public VolumeSpec asDeleting() {
+        return new VolumeSpec(bytes, pool, origin, "", holdsData, replication, snapshots, filling, true);
+    }
+}

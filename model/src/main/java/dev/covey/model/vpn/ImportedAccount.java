@@ -1,0 +1,39 @@
+package dev.covey.model.vpn;
+
+import dev.covey.model.SealedSecret;
+import java.util.Optional;
+
+/**
+ * What a VPN user keeps from another panel.
+ *
+ * @param panel the panel's id
+ * @param id identifies the user in the panel
+ * @param upBytes as the panel had counted at the last import
+ * @param downBytes likewise
+ * @param digests one for each setting and device as it was last imported, by which the next import finds what the panel
+ *     changed
+ * @param link the sealed identity that old links name
+ */
+public record ImportedAccount(
+        String panel, String id, long upBytes, long downBytes, String digests, Part link, Part secrets) {
+    /**
+     * Something that gives access until it is retired. No later import changes a retired part.
+     *
+     * @param sealed JSON; absent once it is retired
+     * @param count how many links or secrets it holds
+     * @param version rises when an import changes it
+     */
+    public record Part(Optional<SealedSecret> sealed, int count, int version) {
+        static final Part RETIRED = new Part(Optional.empty(), 0, 0);
+    }
+
+    /** Returns a copy whose old links are refused for good. */
+    public ImportedAccount withoutLink() {
+        return new ImportedAccount(panel, id, upBytes, downBytes, digests, Part.RETIRED, secrets);
+    }
+
+    /** Returns a copy whose imported secrets are refused for good. */
+    public ImportedAccount withoutSecrets() {
+        return new ImportedAccount(panel, id, upBytes, downBytes, digests, link, Part.RETIRED);
+    }
+}

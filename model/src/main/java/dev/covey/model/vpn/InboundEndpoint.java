@@ -1,0 +1,103 @@
+package dev.covey.model.vpn;
+
+import dev.covey.model.cluster.StoredCertificate;
+import dev.covey.model.net.AdvertisedAddress;
+import dev.covey.model.net.HostPort;
+import java.util.List;
+
+/**
+ * Where and how a client reaches an inbound. Text that does not apply to its way is empty.
+ *
+ * @param host a name or an IP address, without brackets
+ * @param serverName what the client asks for in TLS
+ * @param httpHost what the client asks for in HTTP
+ * @param publicKey see {@link InboundSpec#publicKey}
+ * @param shortId 0-16 hexadecimal digits
+ * @param pinnedCertificate in PEM; the client trusts it instead of certificate authorities
+ */
+public record InboundEndpoint(
+        String host,
+        int port,
+        WayIn way,
+        String serverName,
+        String httpHost,
+        String publicKey,
+        String shortId,
+        String pinnedCertificate) {
+
+    /** The TLS fingerprint that clients imitate. */
+    public static final String FINGERPRINT = "chrome";
+
+    /** Creates an endpoint for VLESS over TCP with Reality. */
+    public InboundEndpoint(String host, int port, String serverName, String publicKey, String shortId) {
+        this(host, port, WayIn.DEFAULT, serverName, "", publicKey, shortId, "");
+    }
+
+    /** Returns the endpoints that users get: the advertised ones, or else the one at the worker's address. */
+    public static List<InboundEndpoint> offered(String worker, InboundSpec inbound) {
+        boolean selfSigned = inbound.tls().filter(InboundTls::selfSigned).isPresent();
+        if (inbound.settings().advertise().isEmpty()) {
+            return List.of(of(own(worker, inbound), inbound, selfSigned));
+        }
+        // A certificate that the operator has signed is usually for a CDN, which cannot carry plain TCP.
+        boolean relayed = inbound.settings().selfSigned() || inbound.settings().transport() == WayIn.Transport.TCP;
+        return inbound.settings().advertise().stream()
+                .map(text -> AdvertisedAddress.parse(text, inbound.port()))
+                .map(to -> of(
+                        to,
+                        inbound,
+                        selfSigned && !to.tls() && (relayed || to.at().host().equals(worker))))
+                .toList();
+    }
+
+    /** Returns the endpoint at the worker's address for another worker, which trusts exactly its certificate. */
+    public static InboundEndpoint direct(String worker, InboundSpec inbound) {
+        return of(own(worker, inbound), inbound, true);
+    }
+
+    private static AdvertisedAddress own(String worker, InboundSpec inbound) {
+        return new AdvertisedAddress(new HostPort(worker, inbound.port()), "", "", false);
+    }
+
+    private static InboundEndpoint of(AdvertisedAddress to, InboundSpec inbound, boolean pinned) {
+        WayIn way = inbound.settings().way();
+        String name = to.serverName().isEmpty()
+                ? inbound.settings().acceptedNames().stream()
+                        .findFirst()
+                        .orElse(to.at().host())
+                : to.serverName();
+        String httpHost = to.httpHost().isEmpty() ? inUrl(name) : to.httpHost();
+        return new InboundEndpoint(
+                to.at().host(),
+                to.at().port(),
+                to.tls() ? new WayIn(way.protocol(), way.transport(), WayIn.Security.TLS, way.path(), "") : way,
+                name,
+                way.transport() == WayIn.Transport.TCP ? "" : httpHost,
+                inbound.publicKey(),
+                inbound.shortIds().stream().findFirst().orElse(""),
+                inbound.certificate()
+                        .filter(_ -> pinned)
+                        .map(StoredCertificate::chain)
+                        .orElse(""));
+    }
+
+    /** Returns the same inbound at another address of its node. */
+    public InboundEndpoint at(String other) {
+        return new InboundEndpoint(other, port, way, serverName, httpHost, publicKey, shortId, pinnedCertificate);
+    }
+
+    /** Returns what a client logs in with. Shadowsocks 2022 puts the server's key before the user's (SIP023). */
+    public String password(VpnAccount account) {
+        return way.keyBytes() > 0 ? publicKey + ":" + account.secret() : account.secret();
+    }
+
+    /** The host as it stands in a URL: IPv6 addresses in brackets (RFC 3986, 3.2.2). */
+    public static String inUrl(String host) {
+        return host.indexOf(':') < 0 ? host : "[" + host + "]";
+    }
+
+    @Override
+    public String toString() {
+        return way.title() + " at " + inUrl(host) + ":" + port;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.covey.model.vpn;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.model.OmitsAbsentFields;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.SealedSecret;
+import java.util.Optional;
+
+/**
+ * A VPN user's account.
+ *
+ * @param number a small number, never reused, that identifies the user in VPN cores
+ * @param usedOffsetBytes subtracted from the counted bytes after a reset or top-up; negative for imported traffic
+ * @param credential sealed secret from which the UUID for each inbound is derived
+ * @param subscription sealed subscription token
+ * @param subscriptionHash hex SHA-256 of the token, used to look up the user
+ * @param planTerms the user's plan as it was last copied into the settings
+ * @param imported what the user keeps from another panel
+ */
+@OmitsAbsentFields
+public record UserSpec(
+        long number,
+        UserSettings settings,
+        long usedOffsetBytes,
+        SealedSecret credential,
+        SealedSecret subscription,
+        String subscriptionHash,
+        Optional<PlanSpec> planTerms,
+        Optional<ImportedAccount> imported)
+        implements ResourceSpec {
+
+    public UserSpec {
+        FieldChecks.range("number", number, 1, Long.MAX_VALUE);
+        FieldChecks.range("usedOffsetBytes", usedOffsetBytes, Long.MIN_VALUE / 2, Long.MAX_VALUE);
+    }
+
+    /** Creates an account without a plan. */
+    public UserSpec(
+            long number,
+            UserSettings settings,
+            long usedOffsetBytes,
+            SealedSecret credential,
+            SealedSecret subscription,
+            String subscriptionHash) {
+        this(
+                number,
+                settings,
+                usedOffsetBytes,
+                credential,
+                subscription,
+                subscriptionHash,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns a copy whose settings are based on other terms, or on none. */
+    public UserSpec withPlanTerms(Optional<PlanSpec> terms) {
+        return new UserSpec(
+                number, settings, usedOffsetBytes, credential, subscription, subscriptionHash, terms, imported);
+    }
+
+    /** Returns a copy with other settings. */
+    public UserSpec withSettings(UserSettings other) {
+        return new UserSpec(
+                number, other, usedOffsetBytes, credential, subscription, subscriptionHash, planTerms, imported);
+    }
+
+    /** Returns a copy with the given usage offset. */
+    public UserSpec withUsageOffset(long bytes) {
+        return new UserSpec(number, settings, bytes, credential, subscription, subscriptionHash, planTerms, imported);
+    }
+
+    /** Returns a copy with new secrets. They end the imported secrets, and a new link ends the old links. */
+    public UserSpec withSecrets(SealedSecret newCredential, SealedSecret newSubscription, String newHash) {
+        Optional<ImportedAccount> kept = imported.map(ImportedAccount::withoutSecrets)
+                .map(account -> newHash.equals(subscriptionHash) ? account : account.withoutLink());
+        return new UserSpec(
+                number, settings, usedOffsetBytes, newCredential, newSubscription, newHash, planTerms, kept);
+    }
+
+    /** Returns a copy that keeps something else from a panel. */
+    public UserSpec withImported(Optional<ImportedAccount> other) {
+        return new UserSpec(
+                number, settings, usedOffsetBytes, credential, subscription, subscriptionHash, planTerms, other);
+    }
+}

@@ -1,0 +1,194 @@
+package dev.covey.model.vpn;
+
+import dev.covey.model.FieldChecks;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * How an app talks to an inbound. The constructor refuses what the VPN core cannot serve, or would serve in the clear.
+ *
+ * @param path the HTTP path, or the name of the gRPC service; empty for TCP
+ * @param cipher for Shadowsocks, otherwise empty
+ */
+public record WayIn(Protocol protocol, Transport transport, Security security, String path, String cipher) {
+
+    /** The ciphers of Shadowsocks that can tell users apart, the default first. */
+    public static final List<String> CIPHERS = List.of(
+            "2022-blake3-aes-128-gcm",
+            "2022-blake3-aes-256-gcm",
+            "aes-128-gcm",
+            "aes-256-gcm",
+            "chacha20-ietf-poly1305",
+            "xchacha20-ietf-poly1305");
+
+    /** VLESS over TCP with Reality. */
+    public static final WayIn DEFAULT = new WayIn(Protocol.VLESS, Transport.TCP, Security.REALITY, "", "");
+
+    private static final Pattern UUID_FORM = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+    /** What identifies the user and names the destination. */
+    public enum Protocol {
+        VLESS,
+        TROJAN,
+        SHADOWSOCKS,
+        VMESS
+    }
+
+    /** What carries the protocol. */
+    public enum Transport {
+        TCP,
+        XHTTP,
+        GRPC,
+        WS,
+        HTTPUPGRADE;
+
+        /** Whether a connection starts as an HTTP/1.1 request for the path. */
+        public boolean upgrades() {
+            return this == WS || this == HTTPUPGRADE;
+        }
+
+        /** Whether one connection carries many logins. */
+        public boolean multiplexes() {
+            return this == XHTTP || this == GRPC;
+        }
+
+        /** The application protocols that both ends offer in TLS. */
+        public List<String> alpn() {
+            return upgrades() ? List.of("http/1.1") : List.of("h2", "http/1.1");
+        }
+    }
+
+    /** What encrypts the transport. */
+    public enum Security {
+        REALITY,
+        TLS,
+        NONE
+    }
+
+    public WayIn {
+        if (protocol == Protocol.SHADOWSOCKS) {
+            FieldChecks.require(transport == Transport.TCP, "transport", "must be tcp for Shadowsocks.");
+            FieldChecks.require(security == Security.NONE, "security", "must be none for Shadowsocks.");
+            FieldChecks.that(CIPHERS.contains(cipher), "cipher", "one of " + String.join(", ", CIPHERS), cipher);
+        } else {
+            FieldChecks.require(cipher.isEmpty(), "cipher", "is only for Shadowsocks.");
+            FieldChecks.require(
+                    security != Security.NONE || transport != Transport.TCP || protocol == Protocol.VMESS,
+                    "security",
+                    "cannot be none over TCP, because this protocol encrypts nothing itself.");
+        }
+        FieldChecks.require(
+                security != Security.REALITY || !(transport.upgrades() || protocol == Protocol.VMESS),
+                "security",
+                "can be reality only for VLESS and Trojan over tcp, xhttp or grpc.");
+        switch (transport) {
+            case TCP -> FieldChecks.require(path.isEmpty(), "path", "cannot be set for the transport tcp.");
+            case GRPC ->
+                FieldChecks.that(path.matches("[\\w.~-]{0,200}"), "path", "a gRPC service name without slashes", path);
+            case XHTTP, WS, HTTPUPGRADE ->
+                FieldChecks.that(
+                        path.matches("/[\\w.~/@=+:,-]{0,200}"), "path", "a path without a query, such as /live", path);
+        }
+    }
+
+    /** Whether it exists only for the sake of imported users. */
+    public boolean legacy() {
+        return protocol == Protocol.VMESS || (usesUdpPort() && keyBytes() == 0);
+    }
+
+    /** Whether the inbound listens on UDP too. The other ways carry UDP inside TCP. */
+    public boolean usesUdpPort() {
+        return protocol == Protocol.SHADOWSOCKS;
+    }
+
+    /** Whether it is this protocol directly over TCP. */
+    public boolean overTcp(Protocol which) {
+        return protocol == which && transport == Transport.TCP;
+    }
+
+    /** The length of the keys of Shadowsocks 2022; 0 for every other way. */
+    public int keyBytes() {
+        return !cipher.startsWith("2022") ? 0 : cipher.contains("128") ? 16 : 32;
+    }
+
+    /** Whether the text is a key for this cipher of Shadowsocks 2022, in padded base64. */
+    public boolean acceptsKey(String key) {
+        return keyBytes() > 0 && key.matches(keyBytes() == 16 ? "[A-Za-z0-9+/]{22}==" : "[A-Za-z0-9+/]{43}=");
+    }
+
+    /** Whether the core can take the account. A wrong one could break the inbound for all its users. */
+    public boolean accepts(VpnAccount account) {
+        boolean flowFits = account.flow().isEmpty() || account.flow().equals(flow());
+        boolean cipherFits = (usesUdpPort() && legacy())
+                ? CIPHERS.contains(account.cipher()) && !account.cipher().startsWith("2022")
+                : account.cipher().equals(cipher);
+        boolean secretFits = switch (protocol) {
+            case VLESS, VMESS -> UUID_FORM.matcher(account.secret()).matches();
+            case TROJAN, SHADOWSOCKS ->
+                keyBytes() > 0
+                        ? acceptsKey(account.secret())
+                        : !account.secret().isEmpty();
+        };
+        return flowFits && cipherFits && secretFits;
+    }
+
+    /**
+     * Returns the account that a credential stands for.
+     *
+     * @param credential a UUID, from which every way makes an account, or the result of {@link #credential}
+     */
+    public VpnAccount account(String credential) {
+        String[] parts = credential.split(" ", 3);
+        if (parts.length == 3) {
+            return new VpnAccount(parts[2], parts[0], parts[1]);
+        }
+        if (keyBytes() == 0) {
+            return new VpnAccount(credential, flow(), cipher);
+        }
+        byte[] key = HexFormat.of().parseHex(credential.replace("-", "").repeat(keyBytes() / 16));
+        return new VpnAccount(Base64.getEncoder().encodeToString(key), "", cipher);
+    }
+
+    /** The inverse of {@link #account}: the one text that stands for an account that this way {@link #accepts}. */
+    public String credential(VpnAccount account) {
+        String uuid = account.secret();
+        if (keyBytes() > 0) {
+            ByteBuffer key = ByteBuffer.wrap(Base64.getDecoder().decode(account.secret()));
+            uuid = new UUID(key.getLong(), key.getLong()).toString();
+        }
+        return UUID_FORM.matcher(uuid).matches() && account(uuid).equals(account)
+                ? uuid
+                : String.join(" ", account.flow(), account.cipher(), account.secret());
+    }
+
+    private String flow() {
+        return overTcp(Protocol.VLESS) ? VpnAccount.VISION : "";
+    }
+
+    /** Its name for people, such as "VLESS + XHTTP + Reality". */
+    public String title() {
+        String first = switch (protocol) {
+            case VLESS -> "VLESS";
+            case TROJAN -> "Trojan";
+            case VMESS -> "VMess";
+            case SHADOWSOCKS -> legacy() ? "Shadowsocks" : "Shadowsocks 2022";
+        };
+        String second = switch (transport) {
+            case TCP -> "";
+            case XHTTP -> " + XHTTP";
+            case GRPC -> " + gRPC";
+            case WS -> " + WebSocket";
+            case HTTPUPGRADE -> " + HTTPUpgrade";
+        };
+        String third = switch (security) {
+            case REALITY -> " + Reality";
+            case TLS -> " + TLS";
+            case NONE -> "";
+        };
+        return first + second + third + (legacy() ? " (legacy)" : "");
+    }
+}

@@ -1,0 +1,340 @@
+package dev.covey.node.agent;
+
+import dev.covey.agent.guests.archives.ArchiveTasks;
+import dev.covey.agent.guests.docker.ContainerMigration;
+import dev.covey.agent.guests.egress.GuestEgressFilter;
+import dev.covey.agent.guests.instances.AssignmentHistory;
+import dev.covey.agent.guests.instances.BootSequence;
+import dev.covey.agent.guests.instances.DiskQuotaEnforcer;
+import dev.covey.agent.guests.instances.ExitInspector;
+import dev.covey.agent.guests.instances.HostShutdown;
+import dev.covey.agent.guests.instances.InstanceEngine;
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.instances.InstanceLoadSampler;
+import dev.covey.agent.guests.instances.InstanceMarks;
+import dev.covey.agent.guests.instances.InstanceOperations;
+import dev.covey.agent.guests.instances.InstanceReconciler;
+import dev.covey.agent.guests.instances.InstanceTasks;
+import dev.covey.agent.guests.instances.MachineConsoles;
+import dev.covey.agent.guests.instances.NodeTask;
+import dev.covey.agent.guests.instances.RangeCheck;
+import dev.covey.agent.guests.instances.RestartRequests;
+import dev.covey.agent.guests.instances.RunRecords;
+import dev.covey.agent.guests.instances.UnassignedGrace;
+import dev.covey.agent.guests.migration.MigrationEngine;
+import dev.covey.agent.guests.migration.MigrationReceiver;
+import dev.covey.agent.guests.migration.MigrationSender;
+import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.guests.network.NetworkGuard;
+import dev.covey.agent.guests.qemu.MachineMigration;
+import dev.covey.agent.guests.qemu.MachineOperations;
+import dev.covey.agent.guests.transfer.TransferClient;
+import dev.covey.agent.guests.transfer.TransferServer;
+import dev.covey.agent.guests.volumes.PoolMonitor;
+import dev.covey.agent.guests.volumes.RootDiskExporter;
+import dev.covey.agent.guests.volumes.VolumeReconciler;
+import dev.covey.agent.guests.volumes.VolumeReplicator;
+import dev.covey.agent.guests.volumes.VolumeTasks;
+import dev.covey.agent.guests.watchdog.SingletonLeases;
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.ControlGroups;
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.host.OomKillLog;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.platform.session.MasterAddressBook;
+import dev.covey.agent.platform.time.ClusterTimeEstimate;
+import dev.covey.model.cluster.nodes.NodePorts;
+import dev.covey.node.context.CloseStack;
+import dev.covey.node.context.NodeContext;
+import dev.covey.node.context.NodeImageStore;
+import dev.covey.pki.tls.ExpectedPeer;
+import dev.covey.pki.tls.MemberPolicy;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.tls.TrustEvents;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.InstanceLoad;
+import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.NetworkAttachmentItem;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.TransferRequest;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Wires up the part of an agent that runs instances: both engines, their volumes, migrations and replication. Closing
+ * it stops none of the instances.
+ */
+public final class GuestComponent implements AutoCloseable {
+
+    /** How long the volumes' last replication may delay a shutdown. */
+    public static final Duration LAST_REPLICATION = Duration.ofMinutes(2);
+
+    private static final Duration LAST_REPORT = Duration.ofSeconds(3);
+
+    private final NodeContext context;
+    private final DesiredState desired;
+    private final StatusReporter report;
+    private final HostState host;
+    private final CloseStack stack = new CloseStack();
+    private final List<StepLoop> reconcilers = new CopyOnWriteArrayList<>();
+    private final RestartRequests restarts = new RestartRequests();
+    private final GuestEngines engines;
+    private final InstanceMarks marks;
+    private final ExitInspector exits;
+    private final InstanceLoadSampler sampler;
+    private final TransferClient transfers;
+    private final VolumeReplicator replicator;
+
+    GuestComponent(
+            NodeContext context,
+            DesiredState desired,
+            HostState host,
+            StatusReporter report,
+            ClusterTimeEstimate time) {
+        this.context = context;
+        this.desired = desired;
+        this.report = report;
+        this.host = host;
+        engines = GuestEngines.of(
+                context.directory(), context.node(), host, context.clock(), context.ids(), context.tasks());
+        var runs = new RunRecords(memory("instance-runs"), RunRecords.currentBoot());
+        exits = new ExitInspector(new OomKillLog(context.clock()), runs, time::millis);
+        marks = new InstanceMarks(memory("instance-marks"));
+        sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
+        transfers = new TransferClient(node -> tls(ExpectedPeer.node(node)), context.clock());
+        replicator = new VolumeReplicator(desired, engines.volumes(), transfers, time::millis, context.tasks());
+    }
+
+    HostsFiles names() {
+        return engines.names();
+    }
+
+    List<InstanceLoad> loads() {
+        return sampler.read();
+    }
+
+    /** Returns the tasks for the masters' requests about instances and volumes. */
+    Map<NodeRequest.TaskCase, NodeTask> tasks() {
+        InstanceOperations containers = engines.docker().operations(context.tasks());
+        HostPrograms programs = HostPrograms.system();
+        Path archives = context.directory().guests().resolve("archives");
+        InstanceOperations machines = new MachineOperations(
+                engines.qemu(), new RootDiskExporter(desired, engines.volumes(), programs, archives.resolve("work")));
+        Map<NodeRequest.TaskCase, NodeTask> all = new EnumMap<>(NodeRequest.TaskCase.class);
+        all.putAll(new InstanceTasks(
+                        id -> engines.qemu().has(id) ? machines : containers,
+                        restarts,
+                        context.directory().agent().resolve("images"))
+                .all());
+        all.putAll(new ArchiveTasks(
+                        desired,
+                        engines.volumes(),
+                        engines.docker(),
+                        archives,
+                        programs,
+                        context.tasks(),
+                        context.clock())
+                .all());
+        all.putAll(new VolumeTasks(desired, engines.volumes(), replicator).all());
+        all.put(NodeRequest.TaskCase.OPEN_CONSOLE, new MachineConsoles(engines.qemu()::connect, context.tasks()));
+        all.put(
+                NodeRequest.TaskCase.MIGRATION,
+                new MigrationSender(
+                        desired,
+                        this::migrationEngine,
+                        marks,
+                        exits.runs(),
+                        engines.volumes(),
+                        transfers,
+                        context.tasks(),
+                        this::wake));
+        return all;
+    }
+
+    /**
+     * Starts reconciling.
+     *
+     * @param machine what the machine offers apart from its engines
+     * @param connected whether a master acknowledges this node's heartbeats
+     */
+    void start(Supplier<Capacity> machine, SingletonLeases leases, BooleanSupplier connected, NetworkGuard networks) {
+        RangeCheck ranges = rangeCheck(networks);
+        context.tasks().executeHeavy(exits.oomKills()::follow);
+        engines.storage().mounts().recover();
+        DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engines.docker());
+        BootSequence boot = new BootSequence();
+        GuestEgressFilter egress = new GuestEgressFilter(context.node().nodeId(), desired, host, report);
+        StepLoop filter = loop("guest-egress", egress);
+        desired.onChange(filter::wake);
+        for (InstanceEngine engine : List.of(engines.docker(), engines.qemu())) {
+            boolean containers = engine.workload() == InstanceEngine.Workload.CONTAINERS;
+            var dependencies = new InstanceReconciler.Dependencies(
+                    engine,
+                    context.images()
+                            .fetcher(containers ? NodeImageStore.User.CONTAINERS : NodeImageStore.User.MACHINES),
+                    () -> capacity(machine.get(), leases),
+                    connected,
+                    restarts,
+                    leases,
+                    sampler,
+                    disks,
+                    exits,
+                    marks,
+                    boot,
+                    egress::beforeStart,
+                    ranges,
+                    context.tasks()::executeHeavy);
+            String name = containers ? "instances" : "machines";
+            reconcilers.add(loop(name, new InstanceReconciler(desired, dependencies, report, memory(name))));
+        }
+        VolumeReconciler volumes = new VolumeReconciler(
+                desired,
+                engines.volumes(),
+                replicator,
+                context.images().fetcher(NodeImageStore.User.VOLUMES),
+                report,
+                new AssignmentHistory(memory("volumes")),
+                new UnassignedGrace(connected),
+                context.tasks()::executeHeavy);
+        volumes.onChange(this::wake);
+        reconcilers.add(loop("volumes", volumes));
+        reconcilers.add(loop("transfers", stack.add(transferServer(ranges))));
+        desired.onChange(this::wake);
+        restarts.onRequested(this::wake);
+        context.images().onSettled(this::wake);
+        reconcilers.forEach(StepLoop::start);
+        Stream.of(
+                        filter,
+                        loop("gauge", sampler),
+                        loop("disks", disks),
+                        loop("pools", new PoolMonitor(desired, engines.volumes(), report)),
+                        loop("instance-logs", engines.logs()))
+                .forEach(StepLoop::start);
+    }
+
+    /** Shuts the instances down because this machine does, and sends their last writes to the replicas. Blocks. */
+    void shutDown() {
+        new HostShutdown(
+                        desired,
+                        one -> one.hasMachine() ? engines.qemu() : engines.docker(),
+                        marks,
+                        exits.runs(),
+                        context.tasks(),
+                        context.clock())
+                .run();
+        wake();
+        // The masters take the report of the stop for the end of the writes, so the replicas must be later than that.
+        long start = context.clock().nanos();
+        while (mastersSeeRunningInstances() && context.clock().since(start).compareTo(LAST_REPORT) < 0) {
+            TaskRunner.pause(Duration.ofMillis(20));
+        }
+        replicator.sendAll(LAST_REPLICATION.minus(LAST_REPORT));
+    }
+
+    private boolean mastersSeeRunningInstances() {
+        return report.unacknowledged().isPresent()
+                || report.current().getItemsList().stream()
+                        .anyMatch(item -> item.getKey().startsWith(InstanceReconciler.PREFIX)
+                                && item.getState() == ItemStatus.State.ACTIVE);
+    }
+
+    /** Has all reconcilers take a step soon. */
+    void wake() {
+        reconcilers.forEach(StepLoop::wake);
+    }
+
+    private Capacity capacity(Capacity machine, SingletonLeases leases) {
+        Capacity.Builder all = machine.toBuilder()
+                .setContainers(engines.docker().isAvailable())
+                .setWatchdog(leases.watchdog().isAvailable());
+        engines.qemu().capacity().ifPresent(all::setMachines);
+        return all.build();
+    }
+
+    private MigrationEngine migrationEngine(InstanceItem instance) {
+        return instance.hasMachine()
+                ? new MachineMigration(engines.qemu(), context.images().fetcher(NodeImageStore.User.MACHINES))
+                : new ContainerMigration(engines.docker(), engines.volumes(), context.clock());
+    }
+
+    private static RangeCheck rangeCheck(NetworkGuard guard) {
+        return new RangeCheck() {
+            @Override
+            public void admit(NetworkAttachmentItem network) throws InstanceException {
+                Optional<String> objection = guard.objection(network.getRange());
+                if (objection.isPresent()) {
+                    throw new InstanceException(objection.get());
+                }
+            }
+
+            @Override
+            public boolean isUndone(String range) {
+                return guard.isUndone(range);
+            }
+        };
+    }
+
+    private TransferServer transferServer(RangeCheck ranges) {
+        MigrationReceiver migrations = new MigrationReceiver(
+                desired, this::migrationEngine, marks, engines.volumes(), ranges, context.clock(), this::wake);
+        return new TransferServer(
+                new InetSocketAddress(
+                        context.node().listen(),
+                        NodePorts.transfers(context.node().ports())),
+                () -> tls(ExpectedPeer.any()),
+                () -> !desired.withPrefixes(InstanceReconciler.HELD_PREFIX, VolumeReconciler.REPLICA_PREFIX)
+                        .items()
+                        .isEmpty(),
+                (node, request, channel) -> {
+                    if (request.getPurpose() == TransferRequest.Purpose.REPLICA) {
+                        replicator.receive(node, request, channel);
+                        wake();
+                    } else {
+                        migrations.serve(node, request, channel);
+                    }
+                },
+                report,
+                context.tasks());
+    }
+
+    /** A worker has no list of members. Its assignments name the one node that it may talk to. */
+    private SSLContext tls(ExpectedPeer peer) {
+        return TlsContexts.context(
+                ReloadingKeyManager.ofNode(context.store().member()),
+                new MemberTrustManager(
+                        context.store()::authorities,
+                        _ -> MemberPolicy.allowed(),
+                        peer,
+                        TrustEvents.none(),
+                        context.clock()));
+    }
+
+    private MasterAddressBook.TextStorage memory(String name) {
+        return MasterAddressBook.TextStorage.file(context.directory().agent().resolve(name));
+    }
+
+    private StepLoop loop(String name, StepLoop.Step step) {
+        return stack.add(new StepLoop(name, step, context.clock()));
+    }
+
+    @Override
+    public void close() {
+        stack.close();
+    }
+}

@@ -1,0 +1,190 @@
+package dev.covey.node.context;
+
+import dev.covey.agent.guests.instances.ImageFetcher;
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.node.contact.BlobDownloader;
+import dev.covey.node.contact.KnownMasters;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.task.TaskRunner;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores images on this node: all of them on a master, the needed ones on a worker. Safe from any thread. */
+public final class NodeImageStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeImageStore.class);
+
+    private static final int MAX_NAMED = 10;
+
+    /** A component that needs images. */
+    public enum User {
+        CONTAINERS,
+        MACHINES,
+        VOLUMES,
+        MASTER
+    }
+
+    private final BlobStore blobs;
+    private final BlobDownloader contents;
+    private final TaskRunner tasks;
+    private final Set<String> fetching = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private final Map<User, Set<String>> needed = new ConcurrentHashMap<>();
+    /** Digests that no master had at the last attempt. */
+    private final Set<String> lost = ConcurrentHashMap.newKeySet();
+
+    private volatile List<String> warnings = List.of();
+    private volatile boolean master;
+    private volatile Runnable settled = () -> {};
+
+    public NodeImageStore(DataDirectory directory, InstantSource clock, TaskRunner tasks) {
+        this.blobs = new BlobStore(directory.images());
+        this.contents = new BlobDownloader(new KnownMasters(directory, clock), "/v1/image-contents/", blobs);
+        this.tasks = tasks;
+    }
+
+    /** Returns the store of image files. */
+    public BlobStore blobs() {
+        return blobs;
+    }
+
+    /** Sets the callback for when a download succeeds or fails. */
+    public void onSettled(Runnable runnable) {
+        settled = runnable;
+    }
+
+    /** Returns the downloads as one component sees them; it discards only its own. */
+    public ImageFetcher fetcher(User user) {
+        return new ImageFetcher() {
+            @Override
+            public Optional<Path> get(String digest, long bytes) throws InstanceException {
+                needed.merge(
+                        user,
+                        Set.of(digest),
+                        (old, more) ->
+                                Stream.concat(old.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()));
+                return NodeImageStore.this.get(digest, bytes);
+            }
+
+            @Override
+            public void keepOnly(Set<String> digests) {
+                keep(user, digests);
+            }
+        };
+    }
+
+    private Optional<Path> get(String digest, long bytes) throws InstanceException {
+        Optional<Path> here = blobs.find(digest);
+        if (here.isPresent()) {
+            return here;
+        }
+        String failure = failures.remove(digest);
+        if (failure != null) {
+            throw new InstanceException("Cannot download its image: " + failure + ".");
+        }
+        if (fetching.add(digest)) {
+            tasks.execute(() -> fetch(digest, bytes));
+        }
+        return Optional.empty();
+    }
+
+    private void fetch(String digest, long bytes) {
+        try {
+            contents.fetch(digest, bytes);
+        } catch (FileNotFoundException e) {
+            lost.add(digest);
+            failures.put(digest, e.getMessage() + ". Import the same image again under its name");
+        } catch (IOException e) {
+            failures.put(digest, String.valueOf(e.getMessage()));
+        } catch (ProblemException e) {
+            failures.put(digest, e.problem().message());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            fetching.remove(digest);
+            settled.run();
+        }
+    }
+
+    private synchronized void keep(User user, Set<String> digests) {
+        if (Set.copyOf(digests).equals(needed.put(user, Set.copyOf(digests)))) {
+            return;
+        }
+        if (master && user != User.MASTER) {
+            return; // an image that was uploaded since the master's last list has no other copy
+        }
+        Set<String> all = new HashSet<>();
+        needed.values().forEach(all::addAll);
+        try {
+            blobs.keepOnly(all);
+        } catch (IOException e) {
+            LOG.warn("cannot delete unused images: {}", e.getMessage());
+        }
+    }
+
+    /** Marks this node as a master, which deletes nothing until it has the list of images. */
+    public void claim() {
+        master = true;
+    }
+
+    /**
+     * Downloads missing images to a master and deletes unused ones.
+     *
+     * @param resources a confirmed view; a stale one may omit images whose only copy is here
+     */
+    public void follow(Resources resources) {
+        var all = resources.list(GuestKinds.IMAGE).stream().map(Resource::spec).toList();
+        keep(User.MASTER, all.stream().map(ImageSpec::digest).collect(Collectors.toSet()));
+        for (ImageSpec image : all) {
+            try {
+                if (image.complete()) {
+                    Optional<Path> _ = get(image.digest(), image.bytes());
+                }
+            } catch (InstanceException e) {
+                LOG.warn("this master has no copy of an image yet: {}", e.getMessage());
+            }
+        }
+        lost.removeIf(digest -> blobs.find(digest).isPresent()
+                || all.stream().noneMatch(image -> image.digest().equals(digest)));
+        List<String> names = resources.list(GuestKinds.IMAGE).stream()
+                .filter(image -> lost.contains(image.spec().digest()))
+                .map(image -> "'" + image.name() + "'")
+                .sorted()
+                .limit(MAX_NAMED)
+                .toList();
+        warnings = names.isEmpty()
+                ? List.of()
+                : List.of(
+                        "No master has the content of these images, so their instances cannot start on other workers: %s. Import, pull or download the same content again under the same name."
+                                .formatted(String.join(", ", names)));
+    }
+
+    /** Returns a master's warning about images whose content is lost, as it is after a restore. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /** Marks this node as no longer a master. */
+    public void release() {
+        master = false;
+        needed.remove(User.MASTER);
+    }
+}
