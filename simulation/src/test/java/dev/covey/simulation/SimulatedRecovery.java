@@ -3,6 +3,7 @@ package dev.covey.simulation;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.LostChange;
 import dev.covey.master.cluster.recovery.NewEpoch;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -56,7 +57,7 @@ public final class SimulatedRecovery {
     private void goOn(SimulatedMachine survivor, KeySpace old, String event) {
         survivor.kill();
         RecoveryRecord recovery = recovery(survivor, old);
-        NewEpoch epoch = new NewEpoch(recovery, "story", event, "what was there", ids);
+        NewEpoch epoch = new NewEpoch(recovery, "story", event, "what was there", ids, AllProducts.DEFAULT::beginEpoch);
         world.group().goOnAlone(survivor.name(), epoch.after(old));
         survivor.start();
     }

@@ -1,17 +1,14 @@
 package dev.covey.agent.vpn;
 
 import dev.covey.agent.platform.desired.DesiredState;
-import dev.covey.agent.platform.desired.DesiredStateStore;
+import dev.covey.agent.platform.desired.DesiredStateWriter;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.PortLayout;
 import dev.covey.agent.vpn.driver.VpnDriver;
-import dev.covey.runtime.task.StepLoop;
-import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,20 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles the VPN core's inbounds and users with this worker's desired state. Each step persists the changes, then
- * applies them, removing users before adding any. Failures are retried with exponential backoff. Not thread-safe.
+ * Reconciles the VPN core's inbounds and users with this worker's desired state. Each step applies the changes that
+ * were just saved, removing users before adding any. Failures are retried with exponential backoff. Not thread-safe.
  */
-public final class VpnReconciler implements StepLoop.Step {
+public final class VpnReconciler implements DesiredStateWriter.Follower {
 
     private static final Logger LOG = LoggerFactory.getLogger(VpnReconciler.class);
-    private static final String SOURCE = "worker";
     private static final String INBOUND = "inbound/";
     private static final Duration MAX_SLEEP = Duration.ofSeconds(60);
-    private static final Duration REWRITE_PAUSE = Duration.ofSeconds(5);
-    private static final long SAVE_TIME_NANOS = Duration.ofMinutes(10).toNanos();
-
-    private final DesiredState desired;
-    private final DesiredStateStore store;
     private final VpnDriver driver;
     private final ClusterTimeEstimate time;
     private final StatusReporter report;
@@ -58,30 +49,19 @@ public final class VpnReconciler implements StepLoop.Step {
     private boolean dirtyInbounds = true;
     private boolean needsRefresh;
     private int stepsBack;
-    private long timeSavedAt;
-    private OptionalLong outdatedSince = OptionalLong.empty();
-    private Optional<DesiredState.Changes> unsaved = Optional.empty();
 
-    /** Creates a reconciler for a desired state that was loaded from {@code store}. */
-    public VpnReconciler(
-            DesiredState desired,
-            DesiredStateStore store,
-            VpnDriver driver,
-            ClusterTimeEstimate time,
-            StatusReporter report) {
-        this.desired = desired;
-        this.store = store;
+    /** Creates a reconciler that knows no assignments yet. */
+    public VpnReconciler(VpnDriver driver, ClusterTimeEstimate time, StatusReporter report) {
+
         this.driver = driver;
         this.time = time;
         this.report = report;
         this.inbounds = new OpenInbounds(driver);
-        store.time().ifPresent(time::resume);
     }
 
     @Override
     public Duration step(long now) {
-        desired.drain().ifPresent(this::take);
-        save(now);
+
         long clusterMillis = time.millis();
         expire(clusterMillis);
         Map<String, ItemStatus> statuses = new TreeMap<>();
@@ -105,68 +85,14 @@ public final class VpnReconciler implements StepLoop.Step {
         return !table.inbounds().isEmpty() || !core.isEmpty() || driver.mayHaveOrphanedCore();
     }
 
-    private void take(DesiredState.Changes changes) {
+    @Override
+    public void take(DesiredState.Changes changes) {
         changes.items().forEach((key, item) -> {
             driver.addressLimiter().ifPresent(limiter -> limiter.assign(key, item));
             table.change(key, item).ifPresent(dirtyUsers::add);
             dirtyInbounds |= key.startsWith(INBOUND);
             failures.remove(key);
         });
-        unsaved = Optional.of(unsaved.map(before -> joined(before, changes)).orElse(changes));
-    }
-
-    private static DesiredState.Changes joined(DesiredState.Changes before, DesiredState.Changes after) {
-        Map<String, Optional<Item>> items = new HashMap<>(before.items());
-        items.putAll(after.items());
-        return new DesiredState.Changes(items, after.hash(), after.epoch());
-    }
-
-    /**
-     * Credentials that were deleted leave the disk with a rewrite. Its cost grows with the state, so it waits five
-     * seconds and one millisecond for each item: the users are cut first, and further deletions share it.
-     */
-    private void rewriteWhenDue(long now) throws IOException {
-        if (outdatedSince.isEmpty()) {
-            outdatedSince = store.holdsOutdatedItems() ? OptionalLong.of(now) : OptionalLong.empty();
-        } else if (!untilRewrite(now).isPositive()) {
-            outdatedSince = OptionalLong.of(now); // for the next attempt, should this one fail
-            store.rewrite(time.mark());
-            outdatedSince = OptionalLong.empty();
-        }
-    }
-
-    private Duration untilRewrite(long now) {
-        return REWRITE_PAUSE.plusMillis(desired.size()).minusNanos(now - outdatedSince.orElseThrow());
-    }
-
-    private void save(long now) {
-        try {
-            if (unsaved.isPresent()) {
-                store.save(unsaved.get(), time.mark());
-                unsaved = Optional.empty();
-                timeSavedAt = now;
-            } else if (now - timeSavedAt > SAVE_TIME_NANOS) {
-                store.saveTime(time.mark());
-                timeSavedAt = now;
-            }
-            rewriteWhenDue(now);
-            report.warnings(SOURCE, damage());
-        } catch (IOException e) {
-            LOG.error("cannot save the desired state", e);
-            report.warnings(
-                    SOURCE,
-                    List.of("The node cannot save its assignments ("
-                            + e.getMessage()
-                            + ") and would use outdated ones after a restart. Check the"
-                            + " disk."));
-        }
-    }
-
-    private List<String> damage() {
-        return store.damaged()
-                ? List.of("The node's assignment file was damaged, so it used older assignments until"
-                        + " it reached a master. Check the disk.")
-                : List.of();
     }
 
     private void expire(long clusterMillis) {
@@ -309,11 +235,9 @@ public final class VpnReconciler implements StepLoop.Step {
         for (InboundFailure failure : failures.values()) {
             sleep = shorter(sleep, Duration.ofNanos(failure.retryAt() - now));
         }
-        if (outdatedSince.isPresent() && unsaved.isEmpty()) {
-            sleep = shorter(sleep, untilRewrite(now));
-        }
+
         boolean coreless = core.isEmpty() && !statuses.isEmpty();
-        return coreless || unsaved.isPresent() ? shorter(sleep, InboundFailure.FIRST_PAUSE) : sleep;
+        return coreless ? shorter(sleep, InboundFailure.FIRST_PAUSE) : sleep;
     }
 
     private static Duration shorter(Duration a, Duration b) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.desired.DesiredStateStore;
+import dev.covey.agent.platform.desired.DesiredStateWriter;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.driver.VpnDriver;
@@ -34,7 +35,8 @@ final class VpnReconcilerTest {
     private final ClusterTimeEstimate time = new ClusterTimeEstimate(clock);
     private final StatusReporter report = new StatusReporter();
     private final FakeStore store = new FakeStore();
-    private final VpnReconciler reconciler = new VpnReconciler(desired, store, vpn, time, report);
+    private final DesiredStateWriter reconciler =
+            new DesiredStateWriter(desired, store, time, report).followedBy(new VpnReconciler(vpn, time, report));
     private final Map<String, Item> items = new HashMap<>();
 
     @BeforeEach
@@ -221,7 +223,8 @@ final class VpnReconcilerTest {
         vpn.of("a").remove(2L);
         vpn.of("a").put(7L, "stranger");
         vpn.takeCalls();
-        VpnReconciler next = new VpnReconciler(desired, store, vpn, time, report);
+        var next =
+                new DesiredStateWriter(desired, store, time, report).followedBy(new VpnReconciler(vpn, time, report));
         desired.replace(Map.of(), SetHash.EMPTY);
         put();
         next.step(clock.nanos());

@@ -1,7 +1,7 @@
 /**
- * The cluster as a whole: its settings, status, overview endpoints and pruning of old data.
- *
- * <p>The packages below hold the features that keep a cluster running, whatever its workers run.
+ * The cluster core: what keeps a cluster running, whatever its workers run. A product plugs in through
+ * {@link dev.covey.master.cluster.Product}. The packages below hold the features of the core, and {@code ClusterCore}
+ * lists them.
  */
 @NullMarked
 package dev.covey.master.cluster;

@@ -1,6 +1,8 @@
 package dev.covey.master.elastic;
 
+import dev.covey.master.cluster.monitoring.MetricsSource;
 import dev.covey.master.elastic.control.ElasticMetrics;
+import dev.covey.master.elastic.domains.DomainView;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.platform.api.ViewContext;
@@ -16,13 +18,18 @@ import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.GuestKinds;
 import java.time.Instant;
 
-/** Adds elastic clusters and load balancers to a page. */
-public record ElasticCollector(MetricsPage page, ViewContext views) {
-    public void collect() {
+/** Adds elastic clusters, load balancers and domains to a page. */
+record ElasticCollector(MetricsPage page, ViewContext views) {
+    void collect() {
         for (var cluster : views.resources().list(CoreKinds.CLUSTER)) {
             ElasticSpec.of(cluster.spec()).ifPresent(spec -> cluster(cluster, spec.scale()));
         }
         views.resources().list(ElasticKinds.LOAD_BALANCER).forEach(this::balancer);
+        for (var domain : views.resources().list(ElasticKinds.DOMAIN)) {
+            DomainView.of(domain, domain.spec(), views)
+                    .expiresAt()
+                    .ifPresent(end -> MetricsSource.addExpiry(page, "domain", domain.name(), end));
+        }
     }
 
     private void cluster(Resource<?, ?> cluster, ScalingPolicy policy) {

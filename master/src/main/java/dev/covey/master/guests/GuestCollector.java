@@ -16,8 +16,8 @@ import dev.covey.model.json.EnumNames;
  * Adds instances, volumes and their backups to a page. There may be thousands, so each has a series only for its
  * current state. Their label is {@code name}, because Prometheus sets {@code instance} itself.
  */
-public record GuestCollector(MetricsPage page, ViewContext views) {
-    public void collect() {
+record GuestCollector(MetricsPage page, ViewContext views) {
+    void collect() {
         views.resources().list(GuestKinds.INSTANCE).forEach(this::instance);
         views.resources().list(GuestKinds.VOLUME).forEach(this::volume);
         for (var repository : views.resources().list(GuestKinds.REPOSITORY)) {

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** What failing probes mean for the status of the cluster. */
-public record InboundProblems(List<Resource<InboundSpec, InboundStatus>> inbounds) {
+record InboundProblems(List<Resource<InboundSpec, InboundStatus>> inbounds) {
 
     /** Why the cluster is degraded, if probes have withdrawn an inbound. */
-    public Optional<String> degradation() {
+    Optional<String> degradation() {
         return describe(InboundStatus::withdrawnByProbes, "not offered to users");
     }
 
     /** A warning, if probes fail without enough witnesses. */
-    public Optional<String> warning() {
+    Optional<String> warning() {
         return describe(
                 status -> status.reason().equals(Optional.of(InboundStatus.Reason.SUSPECT)), "possibly unreachable");
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Counts users by state. They may be 100,000, so it counts again only after a status has changed. Thread-safe. */
-public final class UserStateCounts {
+final class UserStateCounts {
     private static final String STATUSES = Key.statusPrefix(VpnKinds.USER);
 
     private long countedAt;

@@ -1,10 +1,11 @@
 package dev.covey.master.vpn;
 
 import dev.covey.master.cluster.membership.UsageMark;
-import dev.covey.master.cluster.monitoring.ClusterCollector;
+import dev.covey.master.cluster.monitoring.MetricsSource;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.metrics.MetricsPage;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.vpn.inbounds.InboundView;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.EnumNames;
@@ -17,8 +18,8 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Map;
 
 /** Adds the VPN's users, inbounds and routes to a page. No series is about a single user. */
-public record VpnCollector(MetricsPage page, ViewContext views, UserStateCounts users) {
-    public void collect() {
+record VpnCollector(MetricsPage page, ViewContext views, UserStateCounts users) {
+    void collect() {
         Resources resources = views.resources();
         users(resources.view());
         resources.list(VpnKinds.INBOUND).forEach(this::inbound);
@@ -55,7 +56,7 @@ public record VpnCollector(MetricsPage page, ViewContext views, UserStateCounts 
 
     private void users(StoreView view) {
         Map<UserStatus.State, Long> counts = users.at(view);
-        long withoutStatus = ClusterCollector.count(view, VpnKinds.USER)
+        long withoutStatus = MetricsSource.count(view, VpnKinds.USER)
                 - counts.values().stream().mapToLong(Long::longValue).sum();
         for (UserStatus.State state : UserStatus.State.values()) {
             long count = counts.getOrDefault(state, 0L) + (state == UserStatus.State.ACTIVE ? withoutStatus : 0);
@@ -68,6 +69,9 @@ public record VpnCollector(MetricsPage page, ViewContext views, UserStateCounts 
     }
 
     private void inbound(Resource<InboundSpec, InboundStatus> inbound) {
+        InboundView.of(inbound, inbound.spec(), views)
+                .certificateExpiresAt()
+                .ifPresent(end -> MetricsSource.addExpiry(page, "inbound", inbound.name(), end));
         String node = inbound.spec().node();
         String[] labels = {"inbound", inbound.name(), "node", views.name(CoreKinds.NODE, node)};
         var state = inbound.status().map(InboundStatus::state).orElse(InboundStatus.State.PENDING);

@@ -1,5 +1,6 @@
 package dev.covey.master.wiring;
 
+import dev.covey.master.cluster.MasterContext;
 import dev.covey.master.platform.dispatch.MasterListBuilder;
 import dev.covey.model.Epoch;
 import dev.covey.model.cluster.CoreKinds;

@@ -1,4 +1,4 @@
-/** Assembles the features into the API and, on the active master, into a leader term. */
+/** Names the products, and runs the API and, on the active master, the leader term. */
 @NullMarked
 package dev.covey.master.wiring;
 

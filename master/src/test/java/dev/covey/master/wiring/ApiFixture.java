@@ -1,5 +1,7 @@
 package dev.covey.master.wiring;
 
+import dev.covey.master.cluster.ApiDependencies;
+import dev.covey.master.cluster.ProductSet;
 import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.membership.ServerProvisioner;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
@@ -119,6 +121,9 @@ public final class ApiFixture implements AutoCloseable {
     /** The masters' keys. */
     public final MasterKeys keys;
 
+    /** The products beside the core; set them before the start. */
+    public ProductSet products = AllProducts.of(_ -> site, Optional.empty());
+
     private final IdGenerator ids = IdGenerator.secure();
     public final Path imageDirectory = Path.of("target", "images", ids.id());
     public final BlobStore images = new BlobStore(imageDirectory);
@@ -210,14 +215,13 @@ public final class ApiFixture implements AutoCloseable {
                 new ApiDependencies.External(
                         provisioner(),
                         packages(),
-                        _ -> site,
                         forwarder,
                         loggedIn::add,
                         host,
                         nodeRequests(),
                         _ -> {},
-                        (_, link, _) -> link.address(),
-                        Optional.empty()));
+                        (_, link, _) -> link.address()),
+                products);
     }
 
     private NodeRequestBroker nodeRequests() {

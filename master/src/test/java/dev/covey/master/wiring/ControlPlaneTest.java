@@ -3,6 +3,7 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.master.cluster.MasterContext;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.model.Epoch;
@@ -58,7 +59,8 @@ class ControlPlaneTest {
                                 content -> new byte[] {1}),
                         new ClusterMetrics(),
                         new JobRegistry(List.of()),
-                        Runnable::run),
+                        Runnable::run,
+                        AllProducts.DEFAULT),
                 scheduler);
     }
 

@@ -2,6 +2,7 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.ApiDependencies;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RequestPeer;

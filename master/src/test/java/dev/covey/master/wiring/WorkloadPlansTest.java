@@ -81,7 +81,7 @@ final class WorkloadPlansTest {
 
     private static List<String> lines(Function<WorkloadOutcomes, String> operation) {
         List<WorkloadKind> kinds =
-                WorkloadWiring.workloads(new ClusterMetrics()).kinds();
+                AllProducts.DEFAULT.workloads(new ClusterMetrics()).kinds();
         assertThat(kinds).hasSameSizeAs(NAMES);
         return IntStream.range(0, kinds.size())
                 .mapToObj(i -> "%s '%s': %s"

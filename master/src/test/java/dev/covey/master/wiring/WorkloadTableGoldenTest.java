@@ -23,7 +23,7 @@ final class WorkloadTableGoldenTest {
 
     @Test
     void theTableHasTheAnswersOfEveryKindOfWorkload() throws IOException {
-        String rows = WorkloadWiring.workloads(new ClusterMetrics()).kinds().stream()
+        String rows = AllProducts.DEFAULT.workloads(new ClusterMetrics()).kinds().stream()
                 .map(WorkloadTableGoldenTest::row)
                 .collect(Collectors.joining());
         String page = Files.readString(PAGE);

@@ -11,6 +11,7 @@ import dev.covey.model.claims.Claimant;
 import dev.covey.model.claims.SharedPorts;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.StoredCertificate;
+import dev.covey.model.cluster.nodes.NodePart;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.model.net.HostPort;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public record InboundSpec(
         List<String> shortIds,
         Optional<InboundTls> tls,
         List<InboundHop> hops)
-        implements ResourceSpec, Claimant {
+        implements ResourceSpec, Claimant, NodePart {
 
     /** Creates an inbound without a certificate. */
     public InboundSpec(InboundSettings settings, SealedSecret privateKey, String publicKey, List<String> shortIds) {
@@ -62,6 +63,7 @@ public record InboundSpec(
     }
 
     /** The id of its worker. */
+    @Override
     public String node() {
         return settings.node();
     }

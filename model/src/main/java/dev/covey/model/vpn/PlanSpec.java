@@ -4,6 +4,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.cluster.access.ResellerVisible;
 import dev.covey.model.cluster.access.ResetSchedule;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public record PlanSpec(
 
         @Setting(min = 0, max = UserSettings.MAX_DEVICES, label = "N")
         Optional<Integer> addressLimit)
-        implements ResourceSpec {
+        implements ResourceSpec, ResellerVisible {
 
     public PlanSpec {
         FieldChecks.range("dataLimitBytes", dataLimitBytes, 0, Long.MAX_VALUE);

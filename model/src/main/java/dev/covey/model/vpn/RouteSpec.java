@@ -2,6 +2,7 @@ package dev.covey.model.vpn;
 
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
+import dev.covey.model.cluster.access.ResellerVisible;
 
 /**
  * A named pool of inbounds, shown as one entry in a VPN user's app.
@@ -16,7 +17,7 @@ public record RouteSpec(
 
         @Setting(byDefault = "\"\"", refersTo = SplitListSpec.class)
         String splitList)
-        implements ResourceSpec {
+        implements ResourceSpec, ResellerVisible {
 
     public RouteSpec {
         split.checkList(splitList);

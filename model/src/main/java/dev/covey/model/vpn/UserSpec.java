@@ -4,6 +4,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.cluster.access.ResellerVisible;
 import java.util.Optional;
 
 /**
@@ -27,7 +28,7 @@ public record UserSpec(
         String subscriptionHash,
         Optional<PlanSpec> planTerms,
         Optional<ImportedAccount> imported)
-        implements ResourceSpec {
+        implements ResourceSpec, ResellerVisible {
 
     public UserSpec {
         FieldChecks.range("number", number, 1, Long.MAX_VALUE);
@@ -82,5 +83,10 @@ public record UserSpec(
     public UserSpec withImported(Optional<ImportedAccount> other) {
         return new UserSpec(
                 number, settings, usedOffsetBytes, credential, subscription, subscriptionHash, planTerms, other);
+    }
+
+    @Override
+    public boolean isVisibleTo(String reseller) {
+        return settings.owner().equals(Optional.of(reseller));
     }
 }

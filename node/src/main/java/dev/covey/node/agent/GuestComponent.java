@@ -16,7 +16,6 @@ import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.InstanceTasks;
 import dev.covey.agent.guests.instances.MachineConsoles;
-import dev.covey.agent.guests.instances.NodeTask;
 import dev.covey.agent.guests.instances.RangeCheck;
 import dev.covey.agent.guests.instances.RestartRequests;
 import dev.covey.agent.guests.instances.RunRecords;
@@ -24,8 +23,11 @@ import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.guests.migration.MigrationEngine;
 import dev.covey.agent.guests.migration.MigrationReceiver;
 import dev.covey.agent.guests.migration.MigrationSender;
-import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.guests.network.MemberPortGuard;
 import dev.covey.agent.guests.network.NetworkGuard;
+import dev.covey.agent.guests.network.NetworkReconciler;
+import dev.covey.agent.guests.network.ServiceReconciler;
+import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
 import dev.covey.agent.guests.qemu.MachineMigration;
 import dev.covey.agent.guests.qemu.MachineOperations;
 import dev.covey.agent.guests.transfer.TransferClient;
@@ -35,13 +37,19 @@ import dev.covey.agent.guests.volumes.RootDiskExporter;
 import dev.covey.agent.guests.volumes.VolumeReconciler;
 import dev.covey.agent.guests.volumes.VolumeReplicator;
 import dev.covey.agent.guests.volumes.VolumeTasks;
+import dev.covey.agent.guests.watchdog.ProcessWatchdog;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.BootClock;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.ControlGroups;
+import dev.covey.agent.platform.host.HostNetworks;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.OomKillLog;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.platform.requests.NodeTask;
+import dev.covey.agent.platform.session.LeaseRenewal;
 import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.model.cluster.nodes.NodePorts;
@@ -58,11 +66,12 @@ import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.InstanceItem;
-import dev.covey.wire.v1.InstanceLoad;
 import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.NetworkAttachmentItem;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.TransferRequest;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,15 +81,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
- * Wires up the part of an agent that runs instances: both engines, their volumes, migrations and replication. Closing
- * it stops none of the instances.
+ * Containers and virtual machines on a worker: both engines, their volumes, networks, migrations and replication.
+ * Closing it stops none of the instances.
  */
-public final class GuestComponent implements AutoCloseable {
+public final class GuestComponent implements AgentProduct {
 
     /** How long the volumes' last replication may delay a shutdown. */
     public static final Duration LAST_REPLICATION = Duration.ofMinutes(2);
@@ -100,17 +110,21 @@ public final class GuestComponent implements AutoCloseable {
     private final InstanceLoadSampler sampler;
     private final TransferClient transfers;
     private final VolumeReplicator replicator;
+    private final SingletonLeases leases;
+    private final WireGuardDriver tunnels;
+    private final Map<NodeRequest.TaskCase, NodeTask> tasks;
 
-    GuestComponent(
-            NodeContext context,
-            DesiredState desired,
-            HostState host,
-            StatusReporter report,
-            ClusterTimeEstimate time) {
-        this.context = context;
-        this.desired = desired;
-        this.report = report;
-        this.host = host;
+    GuestComponent(AgentCore core) throws IOException {
+        context = core.node();
+        desired = core.desired();
+        report = core.report();
+        host = core.host();
+        ClusterTimeEstimate time = context.clusterTime();
+        BootClock boot = new BootClock(Path.of("/proc/uptime"));
+        leases = new SingletonLeases(
+                boot,
+                ProcessWatchdog.of(context.node().nodeId(), context.directory().root(), boot));
+        tunnels = GuestEngines.tunnels(context.directory(), context.node(), host, context.ids());
         engines = GuestEngines.of(
                 context.directory(), context.node(), host, context.clock(), context.ids(), context.tasks());
         var runs = new RunRecords(memory("instance-runs"), RunRecords.currentBoot());
@@ -119,18 +133,51 @@ public final class GuestComponent implements AutoCloseable {
         sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
         transfers = new TransferClient(node -> tls(ExpectedPeer.node(node)), context.clock());
         replicator = new VolumeReplicator(desired, engines.volumes(), transfers, time::millis, context.tasks());
+        tasks = createTasks();
+        leases.onChange(core.loops().session(), this::wake);
+        Predicate<String> ownDevices = BridgeNames.ofNetworks(context.node().nodeId());
+        var networks = new NetworkGuard(
+                () -> HostNetworks.read(ownDevices), core.masters()::list, core.connected(), context.clock());
+        startInstances(core.capacity(), core.connected(), networks);
+        startNetworks(networks);
     }
 
-    HostsFiles names() {
-        return engines.names();
+    private void startNetworks(NetworkGuard guard) {
+        String node = context.node().nodeId();
+        for (StepLoop each : List.of(
+                loop("member-ports", new MemberPortGuard(node, desired, host, report)),
+                loop("services", new ServiceReconciler(node, desired, host, guard, report)),
+                loop("networks", new NetworkReconciler(desired, tunnels, engines.names(), guard, report)))) {
+            desired.onChange(each::wake);
+            each.start();
+        }
     }
 
-    List<InstanceLoad> loads() {
-        return sampler.read();
+    @Override
+    public void addTo(Metrics.Builder metrics) {
+        metrics.addAllInstances(sampler.read());
+    }
+
+    @Override
+    public void addTo(Capacity.Builder capacity) {
+        capacity.setContainers(engines.docker().isAvailable())
+                .setWatchdog(leases.watchdog().isAvailable())
+                .setTunnelKey(tunnels.key());
+        engines.qemu().capacity().ifPresent(capacity::setMachines);
+    }
+
+    @Override
+    public Optional<LeaseRenewal> leases() {
+        return Optional.of(leases);
+    }
+
+    @Override
+    public Map<NodeRequest.TaskCase, NodeTask> tasks() {
+        return tasks;
     }
 
     /** Returns the tasks for the masters' requests about instances and volumes. */
-    Map<NodeRequest.TaskCase, NodeTask> tasks() {
+    private Map<NodeRequest.TaskCase, NodeTask> createTasks() {
         InstanceOperations containers = engines.docker().operations(context.tasks());
         HostPrograms programs = HostPrograms.system();
         Path archives = context.directory().guests().resolve("archives");
@@ -167,13 +214,7 @@ public final class GuestComponent implements AutoCloseable {
         return all;
     }
 
-    /**
-     * Starts reconciling.
-     *
-     * @param machine what the machine offers apart from its engines
-     * @param connected whether a master acknowledges this node's heartbeats
-     */
-    void start(Supplier<Capacity> machine, SingletonLeases leases, BooleanSupplier connected, NetworkGuard networks) {
+    private void startInstances(Supplier<Capacity> capacity, BooleanSupplier connected, NetworkGuard networks) {
         RangeCheck ranges = rangeCheck(networks);
         context.tasks().executeHeavy(exits.oomKills()::follow);
         engines.storage().mounts().recover();
@@ -188,7 +229,7 @@ public final class GuestComponent implements AutoCloseable {
                     engine,
                     context.images()
                             .fetcher(containers ? NodeImageStore.User.CONTAINERS : NodeImageStore.User.MACHINES),
-                    () -> capacity(machine.get(), leases),
+                    capacity,
                     connected,
                     restarts,
                     leases,
@@ -229,7 +270,8 @@ public final class GuestComponent implements AutoCloseable {
     }
 
     /** Shuts the instances down because this machine does, and sends their last writes to the replicas. Blocks. */
-    void shutDown() {
+    @Override
+    public void shutDown() {
         new HostShutdown(
                         desired,
                         one -> one.hasMachine() ? engines.qemu() : engines.docker(),
@@ -254,17 +296,9 @@ public final class GuestComponent implements AutoCloseable {
                                 && item.getState() == ItemStatus.State.ACTIVE);
     }
 
-    /** Has all reconcilers take a step soon. */
-    void wake() {
+    @Override
+    public void wake() {
         reconcilers.forEach(StepLoop::wake);
-    }
-
-    private Capacity capacity(Capacity machine, SingletonLeases leases) {
-        Capacity.Builder all = machine.toBuilder()
-                .setContainers(engines.docker().isAvailable())
-                .setWatchdog(leases.watchdog().isAvailable());
-        engines.qemu().capacity().ifPresent(all::setMachines);
-        return all.build();
     }
 
     private MigrationEngine migrationEngine(InstanceItem instance) {

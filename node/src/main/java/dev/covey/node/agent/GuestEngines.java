@@ -3,6 +3,7 @@ package dev.covey.node.agent;
 import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
 import dev.covey.agent.guests.qemu.MachineSnapshots;
 import dev.covey.agent.guests.qemu.QemuEngine;
 import dev.covey.agent.guests.qemu.QemuHost;
@@ -10,11 +11,13 @@ import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import java.io.IOException;
 
 /** Creates the engines and the storage of a worker's instances. Nothing runs until they are used. */
 public record GuestEngines(
@@ -48,5 +51,16 @@ public record GuestEngines(
         volumes.register(new MachineSnapshots(qemu));
         volumes.register(storage.mounts());
         return new GuestEngines(names, logs, volumes, storage, docker, qemu);
+    }
+
+    /** Creates the driver of the tunnels between workers. */
+    public static WireGuardDriver tunnels(DataDirectory directory, NodeFile node, HostState host, IdGenerator ids)
+            throws IOException {
+        return new WireGuardDriver(
+                node.nodeId(),
+                directory.agent().resolve("tunnel.key"),
+                NodePorts.tunnels(node.ports()),
+                host,
+                ids::secret);
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.node.agent;
 
-import dev.covey.agent.guests.instances.NodeReplyStream;
-import dev.covey.agent.guests.instances.NodeTask;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.packages.PackageInstaller;
+import dev.covey.agent.platform.requests.NodeReplyStream;
+import dev.covey.agent.platform.requests.NodeTask;
 import dev.covey.model.cluster.nodes.ProgramSet;
 import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param chain the node's certificates, DER, leaf first
  * @param authorities DER
  * @param masters the signed list of masters, as agents keep it
+ * @param purposes what the node may be given, such as {@code vpn}
  * @param sealedKeys the masters' keys, encrypted for the joiner; for masters only
  */
 record JoinReply(
@@ -19,4 +20,5 @@ record JoinReply(
         List<String> chain,
         List<String> authorities,
         String masters,
+        List<String> purposes,
         Optional<String> sealedKeys) {}

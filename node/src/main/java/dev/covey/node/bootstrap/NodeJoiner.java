@@ -272,6 +272,7 @@ public final class NodeJoiner {
                 .map(box -> MasterKeys.unwrap(bytes(box), key, bundle))
                 .ifPresent(keys -> new MasterKeyFiles(directory.pki()).store(keys, key));
         SecretFile.write(directory.masters(), bytes(reply.masters()));
+        directory.writePurposes(reply.purposes());
     }
 
     private static NodeFile node(JoinReply reply, NodePlan plan, JoinString string) {

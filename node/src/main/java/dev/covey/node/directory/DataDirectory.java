@@ -3,6 +3,7 @@ package dev.covey.node.directory;
 import dev.covey.agent.cluster.firewall.HostFirewall;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.agent.vpn.xray.XrayDriver;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -121,6 +122,22 @@ public final class DataDirectory {
     /** The addresses that were changed on this master while it had no quorum. */
     public Path pendingAddresses() {
         return root.resolve("pending-addresses");
+    }
+
+    /** Returns what this node was last allowed to be given, such as {@code vpn}; empty if it has not been told. */
+    public Optional<List<String>> purposes() {
+        return MasterAddressBook.TextStorage.file(purposesFile())
+                .read()
+                .map(text -> text.lines().toList());
+    }
+
+    /** Records what this node may be given, so that it starts the same products without a master. */
+    public void writePurposes(List<String> purposes) {
+        SecretFile.write(purposesFile(), String.join("\n", purposes));
+    }
+
+    private Path purposesFile() {
+        return agent().resolve("purposes");
     }
 
     /** The signed list of masters. */

@@ -3,7 +3,6 @@ package dev.covey.node.doctor;
 import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.guests.forwarding.GuestForwarding;
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
@@ -13,6 +12,8 @@ import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.host.NetworkNamespace;
 import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.requests.TaskException;
+import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.ProblemException;
 import dev.covey.model.guests.PrivateSubnet;
 import dev.covey.node.directory.DataDirectory;
@@ -145,7 +146,7 @@ final class ContainerTrial {
                         : Optional.empty();
             }
         } catch (InstanceException | IOException | ProblemException e) {
-            return Optional.of(failure(InstanceException.reason(e)));
+            return Optional.of(failure(TaskException.reason(e)));
         }
     }
 
@@ -289,7 +290,7 @@ final class ContainerTrial {
         }
     }
 
-    private record CommandOutput(ByteArrayOutputStream text) implements InstanceOperations.Output {
+    private record CommandOutput(ByteArrayOutputStream text) implements TaskOutput {
         @Override
         public void begun() {}
 

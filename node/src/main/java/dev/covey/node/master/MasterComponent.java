@@ -1,5 +1,9 @@
 package dev.covey.node.master;
 
+import dev.covey.master.cluster.ApiDependencies;
+import dev.covey.master.cluster.JobDependencies;
+import dev.covey.master.cluster.MasterContext;
+import dev.covey.master.cluster.ProductSet;
 import dev.covey.master.cluster.addresses.ZoneServer;
 import dev.covey.master.cluster.backups.BackupJob;
 import dev.covey.master.cluster.certificates.AuthorityRotation;
@@ -20,20 +24,7 @@ import dev.covey.master.cluster.membership.ssh.RemoteBootstrapJob;
 import dev.covey.master.cluster.packages.PrepareNodeJob;
 import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
 import dev.covey.master.cluster.upgrade.UpgradeJob;
-import dev.covey.master.elastic.clusters.RolloutJob;
-import dev.covey.master.elastic.openstack.ServerSnapshotJob;
-import dev.covey.master.elastic.workers.ElasticWorkerJoinJob;
-import dev.covey.master.elastic.workers.ElasticWorkerLeaveJob;
-import dev.covey.master.guests.archives.InstanceCopyJob;
-import dev.covey.master.guests.backups.RepositoryJob;
-import dev.covey.master.guests.images.ImageDownloadJob;
-import dev.covey.master.guests.images.ImagePullJob;
-import dev.covey.master.guests.images.ImageReceiver;
-import dev.covey.master.guests.instances.tasks.SnapshotJob;
-import dev.covey.master.guests.migration.MigrationJob;
-import dev.covey.master.guests.volumes.PoolJob;
-import dev.covey.master.guests.volumes.VolumeAction;
-import dev.covey.master.guests.volumes.VolumeJob;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.command.CommandRunner;
@@ -46,18 +37,14 @@ import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
-import dev.covey.master.vpn.inbounds.InboundCertificateJob;
 import dev.covey.master.vpn.inbounds.TlsProbe;
-import dev.covey.master.wiring.ApiDependencies;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.ControlPlane;
 import dev.covey.master.wiring.MasterApi;
-import dev.covey.master.wiring.MasterContext;
 import dev.covey.master.wiring.StepScheduler;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.AcmeSettings;
-import dev.covey.model.cluster.nodes.JoinStringSpec;
-import dev.covey.model.elastic.DomainSpec;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.contact.PendingAddresses;
@@ -152,6 +139,7 @@ public final class MasterComponent implements MemberComponent {
     private final KernelHostAddresses addresses;
     private final ZoneServer zone;
     private final ImportProcess importer;
+    private final ProductSet products;
 
     /** Starts all components; closes the started ones if a later one fails. */
     public static MasterComponent start(NodeContext context, MasterLinks links, Path home) {
@@ -192,8 +180,10 @@ public final class MasterComponent implements MemberComponent {
                 context.clock());
         importer =
                 new ImportProcess(home.resolve("bin/covey"), context.directory().root(), context.tasks());
+        products = AllProducts.of(new TlsProbe(), Optional.of(importer));
         addresses = new KernelHostAddresses(node.listen());
-        zone = stack.add(new ZoneServer(store, node.nodeId(), context.tasks(), context.clock()));
+        zone = stack.add(
+                new ZoneServer(store, node.nodeId(), context.tasks(), context.clock(), products.serviceNames()));
         new StoreInitializer(context, store).initializeOnce();
         String token = new BearerTokens(context.ids()::secret).api();
         broker = requestBroker(store);
@@ -207,7 +197,7 @@ public final class MasterComponent implements MemberComponent {
         api = stack.add(new MasterApi(
                 apiPorts(token),
                 listen(consoleAccess()::hidesFrom, _ -> Optional.empty()),
-                oldLinks -> listen(_ -> true, oldLinks::certificate),
+                certificates -> listen(_ -> true, certificates),
                 socket));
         context.tasks().every(RENEWAL_CHECK_INTERVAL, keyStore::renewOwn);
         context.tasks().every(RivalWatch.INTERVAL, new RivalWatch(context, store, time::now));
@@ -233,10 +223,21 @@ public final class MasterComponent implements MemberComponent {
 
     private MasterContext masterContext(String token) {
         EtcdStore store = component.store();
-        LocalApiClient own = new LocalApiClient(context, token);
-        var receiver = new ImageReceiver(
-                broker, new JobCommandRunner(commands()), context.images().blobs());
-        BackupJob backups = new BackupSource(context, store, time::now).job(keys);
+        var steps = new JobCommandRunner(commands());
+        var joinCommand = new JoinCommandFormatter(
+                keys.chosen()::authorities, this::serverPin, context.node().nodeId());
+        NodeWorkloads workloads = products.workloads(metrics);
+        List<OperationJob> jobs = new ArrayList<>(coreJobs(new LocalApiClient(context, token), steps, workloads));
+        jobs.addAll(products.jobs(new JobDependencies(
+                steps,
+                broker,
+                keys,
+                context.images().blobs(),
+                provisioning.vault(),
+                joinCommand,
+                workloads,
+                context.clock(),
+                context.tasks())));
         return new MasterContext(
                 context.node().nodeId(),
                 new MasterContext.Storage(store, cache, store.quorum()),
@@ -244,62 +245,36 @@ public final class MasterComponent implements MemberComponent {
                 context.ids(),
                 keys.secrets(),
                 metrics,
-                new JobRegistry(withGuestJobs(
-                        provisioning.job(store, new JoinStringIssuer(own)),
-                        new RemoteBootstrapJob(provisioning.installer(), new BootstrappedClusterLinker(own)),
-                        SwapJob.swap(swaps()),
-                        SwapJob.standIn(swaps()),
-                        upgradeJob(),
-                        new KeyRotation(rotations()),
-                        new DatabaseKeyRotation(
-                                rotations(), new DatabaseKeys(context.store(), store), context.ids()::secret),
-                        new AuthorityRotation(
-                                rotations(),
-                                new SuccessorCaFactory(keys::authority, keys, time::now, context.ids()::secret)),
-                        new AcmeOrderJob(
-                                AcmeSettings.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
-                        new InboundCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
-                        new AcmeOrderJob(DomainSpec.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
-                        new SnapshotJob(receiver, TaskRunner::pause),
-                        new ImagePullJob(receiver, keys.secrets().unsealer()),
-                        new ImageDownloadJob(
-                                receiver.steps(), receiver.images(), provisioning.vault(), context.clock()),
-                        new ServerSnapshotJob(context.clock(), keys.secrets().unsealer(), TaskRunner::pause),
-                        new RolloutJob(broker, context.clock(), TaskRunner::pause),
-                        new ElasticWorkerJoinJob(
-                                new JobCommandRunner(commands()), this::line, keys, context.clock(), TaskRunner::pause),
-                        new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),
-                        new LinkCheckJob(new RemoteClient(time::now, context.tasks()), keys),
-                        backups,
-                        new ClusterDeletionJob(
-                                new JobCommandRunner(commands()),
-                                backups,
-                                metrics,
-                                context.clock(),
-                                TaskRunner::pause))),
+                new JobRegistry(jobs),
                 context.tasks(),
-                addresses);
+                addresses,
+                products);
     }
 
-    private List<OperationJob> withGuestJobs(OperationJob... others) {
-        JobCommandRunner commands = new JobCommandRunner(commands());
-        List<OperationJob> all = new ArrayList<>(List.of(others));
-        Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, broker, commands)));
-        all.add(new PoolJob(broker, commands));
-        all.add(new PrepareNodeJob(broker));
-        all.add(new CompromisedNodeJob(commands));
-        var images = new ImageReceiver(broker, commands, context.images().blobs());
-        all.addAll(InstanceCopyJob.all(images, keys, context.tasks()));
-        all.addAll(RepositoryJob.all(images, keys, context.tasks()));
-        all.add(new MigrationJob(broker, commands, context.clock(), TaskRunner::pause));
-        return all;
-    }
-
-    /** Returns the join command for an elastic worker. */
-    private String line(Resources resources, String id, JoinStringSpec string, String secret) {
-        JoinCommandFormatter formatter = new JoinCommandFormatter(
-                keys.chosen()::authorities, this::serverPin, context.node().nodeId());
-        return formatter.line(resources, formatter.text(resources, id, string, secret));
+    private List<OperationJob> coreJobs(LocalApiClient own, JobCommandRunner steps, NodeWorkloads workloads) {
+        EtcdStore store = component.store();
+        BackupJob backups = new BackupSource(context, store, time::now).job(keys);
+        return List.of(
+                provisioning.job(store, new JoinStringIssuer(own)),
+                new RemoteBootstrapJob(provisioning.installer(), new BootstrappedClusterLinker(own)),
+                SwapJob.swap(swaps()),
+                SwapJob.standIn(swaps()),
+                new UpgradeJob(
+                        new NodeUpgradeClient(broker),
+                        provisioning.releases(),
+                        store.quorum(),
+                        context.clock(),
+                        workloads),
+                new KeyRotation(rotations()),
+                new DatabaseKeyRotation(rotations(), new DatabaseKeys(context.store(), store), context.ids()::secret),
+                new AuthorityRotation(
+                        rotations(), new SuccessorCaFactory(keys::authority, keys, time::now, context.ids()::secret)),
+                new AcmeOrderJob(AcmeSettings.OPERATION, AcmeOrderJob::masters, steps, keys, context.clock()),
+                new LinkCheckJob(new RemoteClient(time::now, context.tasks()), keys),
+                new PrepareNodeJob(broker),
+                new CompromisedNodeJob(steps, workloads),
+                backups,
+                new ClusterDeletionJob(steps, backups, metrics, context.clock(), TaskRunner::pause, workloads));
     }
 
     private NodeRequestBroker requestBroker(Store store) {
@@ -310,14 +285,6 @@ public final class MasterComponent implements MemberComponent {
     /** Only called once the API has started, so the control plane exists. */
     private void offer(String node, NodeRequest request, BooleanSupplier claim) {
         control.offer(node, request, claim);
-    }
-
-    private UpgradeJob upgradeJob() {
-        return new UpgradeJob(
-                new NodeUpgradeClient(broker),
-                provisioning.releases(),
-                component.store().quorum(),
-                context.clock());
     }
 
     private SwapJob.Dependencies swaps() {
@@ -358,7 +325,10 @@ public final class MasterComponent implements MemberComponent {
 
     private ConsoleAccess consoleAccess() {
         return new ConsoleAccess(
-                () -> new Resources(store().view(), cache), context.node().nodeId(), time::now);
+                () -> new Resources(store().view(), cache),
+                context.node().nodeId(),
+                time::now,
+                products.firewallSources());
     }
 
     private EmbeddedHttpServer.Listen listen(
@@ -405,7 +375,6 @@ public final class MasterComponent implements MemberComponent {
                 new ApiDependencies.External(
                         provisioning,
                         provisioning,
-                        new TlsProbe(),
                         reader -> new HttpsMasterForwarder(
                                 reader,
                                 store.leadership(),
@@ -421,8 +390,8 @@ public final class MasterComponent implements MemberComponent {
                         addresses,
                         broker,
                         zone::check,
-                        links::host,
-                        Optional.of(importer)));
+                        links::host),
+                products);
     }
 
     private NodeHttpsClient forwardingClient(Duration connectTimeout) {

@@ -1,9 +1,9 @@
 package dev.covey.node.master;
 
+import dev.covey.master.cluster.MasterContext;
 import dev.covey.master.cluster.certificates.NextKeys;
 import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.wiring.MasterContext;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.CoreKinds;

@@ -9,7 +9,6 @@ import dev.covey.agent.guests.network.ServiceReconciler;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.model.Problem;
-import dev.covey.node.agent.DriverFactory;
 import dev.covey.node.agent.GuestEngines;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
@@ -117,7 +116,7 @@ public final class NodeRetirement {
             if (containers) {
                 stopped &= stopAll(engines.docker(), delete);
             }
-            DriverFactory.tunnels(directory, node, host, IdGenerator.secure()).reconcile(List.of(), 0);
+            GuestEngines.tunnels(directory, node, host, IdGenerator.secure()).reconcile(List.of(), 0);
             if (stopped) {
                 GuestEgressFilter.remove(node.nodeId(), host);
             }

@@ -5,6 +5,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.node.agent.AgentComponent;
+import dev.covey.node.agent.NodeRoles;
 import dev.covey.node.context.MasterLinks;
 import dev.covey.node.context.NodeContext;
 import dev.covey.node.context.NodeKeyStore;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * work goes on. A witness is and stays a member without being a master. {@link #onRoleAssigned},
  * {@link #needsMasterKeys} and what ends the database may come from any thread; all else is for one.
  */
-public final class NodeRoleManager implements AutoCloseable {
+final class NodeRoleManager implements NodeRoles, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRoleManager.class);
 
@@ -96,17 +97,17 @@ public final class NodeRoleManager implements AutoCloseable {
         }
     }
 
-    /** Sets the listener for warnings, such as why this node cannot become a master. */
+    @Override
     public void onWarnings(Consumer<List<String>> listener) {
         warningListener = listener;
     }
 
-    /** Registers a listener for the alerts of this node's database. */
+    @Override
     public void onAlerts(Consumer<List<HostAlert>> listener) {
         alertListener = listener;
     }
 
-    /** Records the role that the active master assigned to this node. */
+    @Override
     public void onRoleAssigned(boolean master, boolean member) {
         AssignedRole other = member ? AssignedRole.MEMBER_STILL : AssignedRole.WORKER;
         role = master ? AssignedRole.MASTER : other;
@@ -117,7 +118,7 @@ public final class NodeRoleManager implements AutoCloseable {
         return role == AssignedRole.MASTER;
     }
 
-    /** Returns true if this node should be a master, and has no keys or others than the active master. */
+    @Override
     public boolean needsMasterKeys() {
         return shouldBeMaster()
                 && (!keyStore.holdsMasterKeys()
@@ -253,7 +254,7 @@ public final class NodeRoleManager implements AutoCloseable {
         tasks = Optional.empty();
     }
 
-    /** The database, if this node holds it. */
+    @Override
     public Optional<EtcdStore> store() {
         return part.map(MemberComponent::store);
     }

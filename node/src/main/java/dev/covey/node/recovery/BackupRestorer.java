@@ -4,6 +4,7 @@ import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.NewEpoch;
 import dev.covey.master.platform.capacity.StoreCapacity;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -124,7 +125,8 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
         RecoveryRecord recovery = recovery(archive, node);
         String source = "the backup of %s on '%s'"
                 .formatted(archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS), node.name());
-        NewEpoch epoch = new NewEpoch(recovery, "backup.restore", "backup_restored", source, ids);
+        NewEpoch epoch = new NewEpoch(
+                recovery, "backup.restore", "backup_restored", source, ids, AllProducts.DEFAULT::beginEpoch);
         KeySpace first = epoch.after(archive.state());
         Resources current = resources(first);
         Resource<NodeSpec, NodeStatus> old = current.require(CoreKinds.NODE, node.nodeId());

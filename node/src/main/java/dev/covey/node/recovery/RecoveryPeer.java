@@ -1,7 +1,7 @@
 package dev.covey.node.recovery;
 
 import dev.covey.agent.platform.host.LocalAddresses;
-import dev.covey.master.cluster.membership.DeleteNode;
+import dev.covey.master.vpn.inbounds.InboundWorkload;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeLink;
@@ -40,7 +40,7 @@ record RecoveryPeer(String id, String name, List<HostPort> endpoints, int inboun
                         node.id(),
                         node.name(),
                         endpoints(node.spec().links(), node.spec().ports().https()),
-                        DeleteNode.inbounds(resources, node.id()).size()))
+                        InboundWorkload.inboundsOn(resources, node.id()).size()))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.covey.node.recovery;
 
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.NewEpoch;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -74,7 +75,8 @@ public record StoreSwitchover(DataDirectory directory) {
 
     private static NewEpoch epoch(RecoveryRecord recovery, IdGenerator ids) {
         String source = "what master '%s' had".formatted(recovery.name());
-        return new NewEpoch(recovery, "quorum.recover", "quorum_recovered", source, ids);
+        return new NewEpoch(
+                recovery, "quorum.recover", "quorum_recovered", source, ids, AllProducts.DEFAULT::beginEpoch);
     }
 
     private static RecoveryRecord recovery(

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.agent.guests.instances.ImageExporter;
-import dev.covey.agent.guests.instances.NodeReplyStream;
-import dev.covey.agent.guests.instances.NodeRequestHandler;
-import dev.covey.agent.guests.instances.NodeTask;
+import dev.covey.agent.platform.requests.NodeReplyStream;
+import dev.covey.agent.platform.requests.NodeRequestHandler;
+import dev.covey.agent.platform.requests.NodeTask;
 import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.guests.archives.ArchiveTransfer;
 import dev.covey.master.platform.command.CommandRunner;

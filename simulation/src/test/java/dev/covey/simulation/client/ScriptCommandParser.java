@@ -11,6 +11,7 @@ import dev.covey.master.cluster.operations.RetryOperation;
 import dev.covey.master.cluster.settings.ChangeCluster;
 import dev.covey.master.elastic.clusters.ChangeElasticCluster;
 import dev.covey.master.elastic.clusters.CreateElasticCluster;
+import dev.covey.master.elastic.clusters.SecretRollouts;
 import dev.covey.master.elastic.settings.ElasticSecrets;
 import dev.covey.master.guests.instances.AcceptFailover;
 import dev.covey.master.guests.instances.DeleteInstance;
@@ -24,10 +25,12 @@ import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.master.vpn.inbounds.InboundKind;
 import dev.covey.master.vpn.routes.RouteKind;
 import dev.covey.master.vpn.users.UserKind;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.FailoverSettings;
 import dev.covey.model.cluster.nodes.NodeLink;
@@ -62,7 +65,7 @@ public final class ScriptCommandParser {
 
     private static final ResourceKind<?, ?> USERS = UserKind.declare(SEALS);
     private static final ResourceKind<?, ?> INBOUNDS = InboundKind.withoutProbe(SEALS);
-    private static final ResourceKind<?, ?> SECRETS = SecretKind.declare(SEALS);
+    private static final ResourceKind<?, ?> SECRETS = new SecretKind(SEALS, List.of(new SecretRollouts())).declare();
     private static final ElasticSecrets NO_SECRETS = new ElasticSecrets(Map.of(), Optional.empty());
 
     private final IdGenerator ids;
@@ -133,7 +136,8 @@ public final class ScriptCommandParser {
             case "node readdress" -> readdress(name, line.after("to").orElseThrow());
             case "node drain" -> availability(name, NodeSpec.Availability.DRAINED);
             case "node resume" -> availability(name, NodeSpec.Availability.ACTIVE);
-            case "node remove" -> new DeleteNode(name, OptionalLong.empty());
+            case "node remove" ->
+                new DeleteNode(name, OptionalLong.empty(), AllProducts.DEFAULT.workloads(new ClusterMetrics()));
             case "operation start" ->
                 new StartOperation(name, line.after("type").orElse("chore"), line.line(), Map.of());
             case "operation retry" -> new RetryOperation(name);
@@ -143,7 +147,7 @@ public final class ScriptCommandParser {
     }
 
     private static Command availability(String node, NodeSpec.Availability availability) {
-        return new ChangeNode(node, NodeInput.of(availability));
+        return new ChangeNode(node, NodeInput.of(availability), AllProducts.DEFAULT.workloads(new ClusterMetrics()));
     }
 
     private static Command readdress(String node, String host) {
@@ -158,7 +162,8 @@ public final class ScriptCommandParser {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        LabelPatch.UNCHANGED));
+                        LabelPatch.UNCHANGED),
+                AllProducts.DEFAULT.workloads(new ClusterMetrics()));
     }
 
     /** As many instances as it says behind a port; it is found by its name, which is its id. */

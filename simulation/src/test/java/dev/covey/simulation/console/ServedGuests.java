@@ -15,11 +15,13 @@ import dev.covey.master.guests.volumes.PoolJob;
 import dev.covey.master.guests.volumes.VolumeAction;
 import dev.covey.master.guests.volumes.VolumeJob;
 import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.TimeSeriesStore;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.FakeRequestWorker;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -93,7 +95,7 @@ final class ServedGuests implements AutoCloseable {
                 new ImagePullJob(images, ScriptCommandParser.SEALS::open),
                 new ImageDownloadJob(commands, images.images(), passwords, clock),
                 new PoolJob(broker, commands),
-                new CompromisedNodeJob(commands),
+                new CompromisedNodeJob(commands, AllProducts.DEFAULT.workloads(new ClusterMetrics())),
                 new MigrationJob(broker, commands, clock, pause),
                 new RolloutJob(broker, clock, pause),
                 new FailingOrder()));

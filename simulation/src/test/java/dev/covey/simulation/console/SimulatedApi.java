@@ -1,5 +1,6 @@
 package dev.covey.simulation.console;
 
+import dev.covey.master.cluster.ApiDependencies;
 import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.membership.ServerProvisioner;
 import dev.covey.master.cluster.status.PackageSource;
@@ -12,7 +13,7 @@ import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.vpn.inbounds.SiteProbe;
-import dev.covey.master.wiring.ApiDependencies;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -82,13 +83,14 @@ final class SimulatedApi {
                 new ApiDependencies.External(
                         servers,
                         new NoPackages(),
-                        site -> site.host().startsWith("old.") ? SiteProbe.Finding.NO_TLS_1_3 : SiteProbe.Finding.GOOD,
                         _ -> ActiveMasterForwarder.NONE,
                         _ -> {},
                         HostAddresses.FIXED,
                         guests.map(ServedGuests::broker).orElseGet(() -> broker(store, ids, tasks)),
                         _ -> {},
-                        (_, link, _) -> link.address(),
+                        (_, link, _) -> link.address()),
+                AllProducts.of(
+                        site -> site.host().startsWith("old.") ? SiteProbe.Finding.NO_TLS_1_3 : SiteProbe.Finding.GOOD,
                         Optional.empty()));
         var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);
         return new MasterApi(dependencies, listen, Optional.empty());

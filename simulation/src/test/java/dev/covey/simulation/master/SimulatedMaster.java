@@ -1,5 +1,6 @@
 package dev.covey.simulation.master;
 
+import dev.covey.master.cluster.MasterContext;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.command.CommandRunner;
@@ -10,8 +11,8 @@ import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.ControlPlane;
-import dev.covey.master.wiring.MasterContext;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -64,7 +65,8 @@ public final class SimulatedMaster {
                                 secrets(),
                                 metrics,
                                 jobs,
-                                job -> process.later(SPAWN, () -> run(job, process))),
+                                job -> process.later(SPAWN, () -> run(job, process)),
+                                AllProducts.DEFAULT),
                         process)
                 .start();
     }

@@ -14,8 +14,10 @@ import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.desired.DesiredStateLog;
+import dev.covey.agent.platform.desired.DesiredStateWriter;
 import dev.covey.agent.platform.disk.AppendOnlyLog;
 import dev.covey.agent.platform.host.ControlGroups;
+import dev.covey.agent.platform.host.HostLoadSampler;
 import dev.covey.agent.platform.host.OomKillLog;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
@@ -26,7 +28,7 @@ import dev.covey.agent.platform.session.PlannedDeparture;
 import dev.covey.agent.platform.session.RoleAssignmentListener;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.VpnReconciler;
-import dev.covey.agent.vpn.meter.HeartbeatMetrics;
+import dev.covey.agent.vpn.meter.InboundLoads;
 import dev.covey.agent.vpn.meter.TrafficMeter;
 import dev.covey.agent.vpn.meter.UsageJournal;
 import dev.covey.master.wiring.StepScheduler;
@@ -102,7 +104,8 @@ public final class SimulatedAgent {
         this.trace = trace;
         ClusterTimeEstimate time = new ClusterTimeEstimate(body.clock());
         UsageJournal journal = open(UsageJournal::new, "journal");
-        HeartbeatMetrics metrics = new HeartbeatMetrics();
+        InboundLoads metrics = new InboundLoads();
+        HostLoadSampler host = new HostLoadSampler(_ -> body.core().hostMetrics());
         leases = new SingletonLeases(body.clock()::nanos, body.containers());
         marks = new InstanceMarks(body.disk().shelf("instance-marks"));
         runs = new RunRecords(
@@ -112,7 +115,9 @@ public final class SimulatedAgent {
                         "0.1.0",
                         body.ids().id(),
                         List::of,
-                        () -> withLoads(metrics.metrics()),
+                        () -> withLoads(host.metrics().toBuilder()
+                                .mergeFrom(metrics.metrics())
+                                .build()),
                         body.clock(),
                         body.ids()),
                 desired,
@@ -122,7 +127,7 @@ public final class SimulatedAgent {
                 listener,
                 NodeRequestListener.NONE,
                 time,
-                leases,
+                () -> leases,
                 Optional.empty());
         this.connector = new MasterConnector(
                 dialer, book(roles.contains(NodeRole.MASTER)), dependencies, (_, why) -> removed(why));
@@ -139,7 +144,8 @@ public final class SimulatedAgent {
         connector.onWork(talking::wake);
         report.onChange(talking::wake);
         if (roles.contains(NodeRole.WORKER)) {
-            VpnReconciler works = new VpnReconciler(desired, log, body.core(), time, report);
+            var works = new DesiredStateWriter(desired, log, time, report)
+                    .followedBy(new VpnReconciler(body.core(), time, report));
             StepScheduler.StepHandle working = process.start("worker", works);
             desired.onAnyChange(working::wake);
             StepScheduler.StepHandle keeping = process.start("instances", keeper());
@@ -151,10 +157,12 @@ public final class SimulatedAgent {
                     process.start("balancers", new LoadBalancerReconciler(desired, body.balancers(), report));
             desired.onChange(leading::wake);
             body.core().onChange(working::wake);
-            TrafficMeter reading = new TrafficMeter(
-                    body.core(), journal, metrics, _ -> body.core().hostMetrics(), report);
+            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, host, report);
             reading.onChange(talking::wake);
-            process.start("meter", reading);
+            process.start("meter", now -> {
+                Duration _ = host.step(now);
+                return reading.step(now);
+            });
             meter = Optional.of(reading);
         }
     }

@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.archives;
 
-import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.RepositoryAccess;
 import dev.covey.wire.v1.RepositoryRequest;
@@ -56,7 +56,7 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
         try {
             run("cat", "config", "--no-lock");
         } catch (IOException e) {
-            if (!InstanceException.reason(e).contains("does not exist")) {
+            if (!TaskException.reason(e).contains("does not exist")) {
                 throw e;
             }
             run("init");

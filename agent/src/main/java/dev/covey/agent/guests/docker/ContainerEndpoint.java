@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.docker;
 
-import dev.covey.agent.guests.network.BridgeNames;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.model.net.CidrBlock;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.network.BridgeGateway;
-import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.guests.PrivateSubnet;
 import dev.covey.model.json.Json;

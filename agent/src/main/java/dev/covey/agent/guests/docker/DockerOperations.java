@@ -3,6 +3,7 @@ package dev.covey.agent.guests.docker;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Pull;
@@ -33,7 +34,7 @@ record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive
     private static final Duration FOLLOW_TIMEOUT = Duration.ofDays(365);
 
     @Override
-    public void readLog(String instance, ReadLog what, Output out) throws InstanceException {
+    public void readLog(String instance, ReadLog what, TaskOutput out) throws InstanceException {
         access.call("to read the instance's log", docker -> {
             // Report a missing container before the stream starts.
             try {
@@ -59,7 +60,7 @@ record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive
         });
     }
 
-    private void readArchivedLog(String instance, int lines, Output out) throws IOException {
+    private void readArchivedLog(String instance, int lines, TaskOutput out) throws IOException {
         byte[] log = logs.read(instance, lines).orElseThrow(() -> new IOException("its worker has no log of it"));
         out.begun();
         for (int from = 0; from < log.length; from += CHUNK_BYTES) {
@@ -68,7 +69,7 @@ record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive
     }
 
     @Override
-    public int run(String instance, RunCommand what, Input in, Output out) throws InstanceException {
+    public int run(String instance, RunCommand what, Input in, TaskOutput out) throws InstanceException {
         return access.call("to run a command in the instance", docker -> {
             String id = createExec(docker, instance, what);
             CountDownLatch ended = new CountDownLatch(1);
@@ -153,7 +154,7 @@ record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive
     }
 
     /** Forwards input, and detaches when the caller disconnects, even from an idle command. */
-    private static void forwardInput(ExecStream command, InputStream typed, CountDownLatch ended, Output out) {
+    private static void forwardInput(ExecStream command, InputStream typed, CountDownLatch ended, TaskOutput out) {
         try (command) {
             copyInput(command, typed);
             awaitExit(ended, out);
@@ -170,7 +171,7 @@ record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive
         }
     }
 
-    private static void awaitExit(CountDownLatch ended, Output out) throws IOException {
+    private static void awaitExit(CountDownLatch ended, TaskOutput out) throws IOException {
         try {
             while (!ended.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && !out.isDisconnected()) {}
         } catch (InterruptedException e) {

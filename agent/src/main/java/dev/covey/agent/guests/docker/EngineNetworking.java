@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.network.BridgeGateway;
-import dev.covey.agent.guests.network.BridgeNames;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.host.UnconfinedCommand;

@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.docker;
 
-import dev.covey.agent.guests.instances.InstanceOperations;
+import dev.covey.agent.platform.requests.TaskOutput;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -71,7 +71,7 @@ final class ExecStream implements AutoCloseable {
     }
 
     /** Copies the command's output until it ends. */
-    void copyOutput(InstanceOperations.Output out) throws IOException {
+    void copyOutput(TaskOutput out) throws IOException {
         byte[] piece = new byte[CHUNK_BYTES];
         if (terminal) {
             for (int n = response.read(piece); n >= 0; n = response.read(piece)) {

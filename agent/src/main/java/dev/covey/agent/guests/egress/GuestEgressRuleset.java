@@ -3,8 +3,8 @@ package dev.covey.agent.guests.egress;
 import static dev.covey.agent.platform.egress.DestinationRules.chain;
 import static dev.covey.agent.platform.egress.DestinationRules.match;
 
-import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.platform.egress.DestinationRules;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.model.guests.NetworkNames;
 import dev.covey.model.net.CidrBlock;
 import dev.covey.model.net.SpecialNetworks;

@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.forwarding;
 
-import dev.covey.agent.guests.network.BridgeNames;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;

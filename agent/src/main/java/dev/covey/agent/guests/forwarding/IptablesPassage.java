@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.forwarding;
 
-import dev.covey.agent.guests.network.BridgeNames;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.hoststate.ChangeCounters;

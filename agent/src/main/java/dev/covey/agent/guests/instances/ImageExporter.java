@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.instances;
 
+import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeReply;

@@ -1,10 +1,10 @@
 package dev.covey.agent.guests.instances;
 
+import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.wire.v1.Pull;
 import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.RunCommand;
 import dev.covey.wire.v1.Size;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.function.Consumer;
@@ -14,21 +14,6 @@ import java.util.function.Consumer;
  * thread-safe.
  */
 public interface InstanceOperations {
-
-    /** Receives a container's output. */
-    interface Output {
-        /** Signals that the operation has started; later failures occur mid-stream. */
-        void begun() throws IOException;
-
-        /** Writes a chunk of standard output. */
-        void output(byte[] bytes) throws IOException;
-
-        /** Writes a chunk of standard error. */
-        void errors(byte[] bytes) throws IOException;
-
-        /** Returns whether the caller has disconnected. */
-        boolean isDisconnected();
-    }
 
     /** Provides a command's standard input. */
     interface Input {
@@ -41,7 +26,7 @@ public interface InstanceOperations {
     }
 
     /** Streams an instance's log and, if requested, follows it until the caller disconnects. */
-    void readLog(String instance, ReadLog what, Output out) throws InstanceException;
+    void readLog(String instance, ReadLog what, TaskOutput out) throws InstanceException;
 
     /** Exports an instance's current disk as an image in {@code docker save} format. */
     void save(String instance, OutputStream to) throws InstanceException;
@@ -50,5 +35,5 @@ public interface InstanceOperations {
     void pull(Pull what, OutputStream to) throws InstanceException;
 
     /** Runs a command in an instance and returns its exit code. */
-    int run(String instance, RunCommand what, Input in, Output out) throws InstanceException;
+    int run(String instance, RunCommand what, Input in, TaskOutput out) throws InstanceException;
 }

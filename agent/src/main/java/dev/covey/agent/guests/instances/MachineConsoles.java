@@ -1,5 +1,7 @@
 package dev.covey.agent.guests.instances;
 
+import dev.covey.agent.platform.requests.NodeReplyStream;
+import dev.covey.agent.platform.requests.NodeTask;
 import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package dev.covey.agent.guests.migration;
 
-import dev.covey.agent.guests.instances.NodeReplyStream;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.volumes.BlockSync;
 import dev.covey.agent.guests.volumes.MirrorCheck;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;

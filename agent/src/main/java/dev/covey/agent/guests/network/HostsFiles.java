@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.network;
 
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.model.guests.NetworkNames;
 import dev.covey.wire.v1.NeighbourItem;
 import dev.covey.wire.v1.SegmentItem;

@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.network;
 
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.report.StatusReporter;

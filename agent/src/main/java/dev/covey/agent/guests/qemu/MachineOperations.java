@@ -4,6 +4,7 @@ import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.volumes.RootDiskExporter;
+import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Pull;
@@ -25,7 +26,7 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks) imple
     private static final int CHUNK_BYTES = 16 << 10;
 
     @Override
-    public void readLog(String instance, ReadLog what, Output out) throws InstanceException {
+    public void readLog(String instance, ReadLog what, TaskOutput out) throws InstanceException {
         try {
             QemuMachine machine = engine.existing(instance);
             long end = machine.sizeOf(QemuEngine.SERIAL_LOG);
@@ -53,7 +54,7 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks) imple
 
     /** The guest agent has no terminal and no input, and returns the output when the command ends. */
     @Override
-    public int run(String instance, RunCommand what, Input in, Output out) throws InstanceException {
+    public int run(String instance, RunCommand what, Input in, TaskOutput out) throws InstanceException {
         List<String> command = what.getCommandList();
         if (command.equals(List.of("/bin/sh"))) {
             throw new InstanceException(

@@ -1,10 +1,10 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.instances.InstanceEngine;
-import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
@@ -187,8 +187,7 @@ final class QemuMachine {
         } catch (IOException e) {
             if (singleton) {
                 throw new IOException(
-                        "The watchdog cannot stop it, because it has no control group: " + InstanceException.reason(e),
-                        e);
+                        "The watchdog cannot stop it, because it has no control group: " + TaskException.reason(e), e);
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.transfer;
 
-import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.pki.tls.PeerIdentity;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.StepLoop;
@@ -135,7 +135,7 @@ public final class TransferServer implements StepLoop.Step, AutoCloseable {
                 handler.serve(node, request, channel);
             } catch (IOException e) {
                 LOG.warn("a transfer from node {} failed: {}", node, e.toString());
-                channel.reply(InstanceException.reason(e));
+                channel.reply(TaskException.reason(e));
             }
         } catch (IOException e) {
             // The peer is gone, and knows that the transfer failed.

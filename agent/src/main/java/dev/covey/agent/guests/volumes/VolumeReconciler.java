@@ -2,11 +2,11 @@ package dev.covey.agent.guests.volumes;
 
 import dev.covey.agent.guests.instances.AssignmentHistory;
 import dev.covey.agent.guests.instances.ImageFetcher;
-import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
@@ -204,7 +204,7 @@ public final class VolumeReconciler implements StepLoop.Step {
         } catch (IOException e) {
             deletionFailures.put(
                     volume.getCopy(),
-                    "Cannot delete volume '%s': %s".formatted(volume.getName(), InstanceException.reason(e)));
+                    "Cannot delete volume '%s': %s".formatted(volume.getName(), TaskException.reason(e)));
         }
     }
 
@@ -214,8 +214,7 @@ public final class VolumeReconciler implements StepLoop.Step {
             deleted.add(copy);
             deletionFailures.remove(copy);
         } catch (IOException e) {
-            deletionFailures.put(
-                    copy, "Cannot delete the unused disk %s: %s".formatted(copy, InstanceException.reason(e)));
+            deletionFailures.put(copy, "Cannot delete the unused disk %s: %s".formatted(copy, TaskException.reason(e)));
         }
     }
 

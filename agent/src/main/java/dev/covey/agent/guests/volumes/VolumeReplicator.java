@@ -1,10 +1,10 @@
 package dev.covey.agent.guests.volumes;
 
 import com.google.protobuf.ByteString;
-import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.transfer.TransferClient;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ReplicationItem;
@@ -171,7 +171,7 @@ public final class VolumeReplicator {
             BlockSync.send(snapshot.path(volume), volume.getSize(), channel, (_, _) -> {});
             failures.remove(schedule);
         } catch (IOException e) {
-            failures.put(schedule, new Failure("Replication failed. " + InstanceException.reason(e), accepted));
+            failures.put(schedule, new Failure("Replication failed. " + TaskException.reason(e), accepted));
             due.put(schedule, client.clock().nanos() + RETRY_INTERVAL.toNanos());
             throw e;
         } finally {

@@ -3,6 +3,7 @@ package dev.covey.agent.guests.volumes;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
@@ -275,7 +276,7 @@ public final class VolumeStore {
             }
             failures.remove(copy);
         } catch (IOException | InstanceException | ProblemException e) {
-            failures.put(copy, new Failure(volume.getGeneration(), InstanceException.reason(e)));
+            failures.put(copy, new Failure(volume.getGeneration(), TaskException.reason(e)));
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.covey.agent.guests.volumes;
 
-import dev.covey.agent.guests.instances.NodeReplyStream;
-import dev.covey.agent.guests.instances.NodeTask;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.requests.NodeReplyStream;
+import dev.covey.agent.platform.requests.NodeTask;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.VolumeItem;

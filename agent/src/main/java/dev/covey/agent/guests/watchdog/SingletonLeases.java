@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.watchdog;
 
+import dev.covey.agent.platform.session.LeaseRenewal;
 import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * Tracks which singleton instances may run on this worker, and until when. The session renews the leases with each
  * heartbeat, and the container reconciler checks them. Thread-safe.
  */
-public final class SingletonLeases {
+public final class SingletonLeases implements LeaseRenewal {
 
     /** How long after a lease has expired the end of an instance may still be the watchdog's doing. */
     private static final Duration LAPSE_EFFECT = Duration.ofSeconds(30);
@@ -73,11 +74,13 @@ public final class SingletonLeases {
     }
 
     /** Returns whether any singleton is assigned to this worker. */
+    @Override
     public synchronized boolean isNeeded() {
         return !wanted.isEmpty();
     }
 
     /** Returns whether a new singleton's lease has not been requested yet. */
+    @Override
     public synchronized boolean hasUnrequested() {
         return urgent;
     }
@@ -88,6 +91,7 @@ public final class SingletonLeases {
      *
      * @return the time on the lease clock, for {@link #confirmed}
      */
+    @Override
     public synchronized long request(Heartbeat.Builder heartbeat) {
         urgent = false;
         long now = now();
@@ -114,6 +118,7 @@ public final class SingletonLeases {
     }
 
     /** Extends the leases that the master confirmed, counting from when the heartbeat was sent. */
+    @Override
     public void confirmed(HeartbeatSeen answer, long sentAt) {
         boolean news = false;
         synchronized (this) {
@@ -153,6 +158,7 @@ public final class SingletonLeases {
     }
 
     /** Returns whether any singleton has a valid lease, which a long wait for a master could cost it. */
+    @Override
     public synchronized boolean holdsAny() {
         return wanted.stream().anyMatch(this::mayRun);
     }

@@ -45,6 +45,7 @@ public final class DesiredState {
     private long sourceIncarnation;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> userListeners = new CopyOnWriteArrayList<>();
+    private volatile Consumer<List<String>> purposeListener = _ -> {};
     private volatile LongConsumer configListener = _ -> {};
     private volatile Consumer<List<UserAddress>> addressListener = _ -> {};
 
@@ -56,6 +57,16 @@ public final class DesiredState {
     /** Passes the revision from a heartbeat reply to the listener. */
     public void announceConfigRevision(long revision) {
         configListener.accept(revision);
+    }
+
+    /** Sets the listener for what this node may be given, such as {@code vpn}. It must not block. */
+    public void onPurposes(Consumer<List<String>> listener) {
+        purposeListener = listener;
+    }
+
+    /** Passes the purposes from a role assignment to the listener. */
+    public void announcePurposes(List<String> purposes) {
+        purposeListener.accept(purposes);
     }
 
     /** Sets the listener for the addresses that are over their users' limits, which are never saved. */
@@ -188,6 +199,16 @@ public final class DesiredState {
         }
         listeners.forEach(Runnable::run);
         return true;
+    }
+
+    /** Returns whether the key of any item starts with a prefix. */
+    public synchronized boolean hasAny(String prefix) {
+        return !items.subMap(prefix, prefix + Character.MAX_VALUE).isEmpty();
+    }
+
+    /** Makes the next {@link #drain} return all items. */
+    synchronized void markAllChanged() {
+        changed.addAll(items.keySet());
     }
 
     /** Returns the changes since the previous call. */

@@ -157,4 +157,9 @@ public final class RecordLog implements AppendOnlyLog {
         }
         return parent;
     }
+
+    /** Returns whether a file exists and has more than the header of a log. */
+    public static boolean hasRecords(Path file) {
+        return file.toFile().length() > MAGIC.length;
+    }
 }

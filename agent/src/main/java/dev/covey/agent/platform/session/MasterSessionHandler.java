@@ -4,7 +4,6 @@ import static dev.covey.agent.platform.session.EpochMarks.epoch;
 import static dev.covey.agent.platform.session.EpochMarks.mark;
 
 import com.google.protobuf.ByteString;
-import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.AssignmentReceiver;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
@@ -83,11 +82,15 @@ public final class MasterSessionHandler {
             RoleAssignmentListener roles,
             NodeRequestListener requests,
             ClusterTimeEstimate time,
-            SingletonLeases leases,
+            Supplier<LeaseRenewal> leaseSource,
             Optional<ProbeRunner> probes) {
 
         IdGenerator ids() {
             return self.ids();
+        }
+
+        LeaseRenewal leases() {
+            return leaseSource.get();
         }
     }
 
@@ -252,12 +255,14 @@ public final class MasterSessionHandler {
             case USAGE -> committed(message.getUsage().getCommitted());
             case RENEWED -> renewed(message.getRenewed());
             case MASTERS -> book.learn(message.getMasters());
-            case ROLES ->
+            case ROLES -> {
                 dependencies
                         .roles()
                         .onAssigned(
                                 message.getRoles().getMaster(),
                                 message.getRoles().getMember());
+                dependencies.desired().announcePurposes(message.getRoles().getPurposesList());
+            }
             case TRUST -> trust(message.getTrust());
             case NODE_REQUEST -> dependencies.requests().onRequest(message.getNodeRequest(), stream::openReply);
             case PROBES ->

@@ -25,7 +25,7 @@ public final class SessionStorage implements StepLoop.Step, UsageOutbox, MasterA
     private static final Duration IDLE = Duration.ofMinutes(1);
     private static final int MAX_MARKS = 256;
 
-    private final UsageOutbox journal;
+    private volatile Optional<UsageOutbox> journal = Optional.empty();
     private final MasterAddressBook.TextStorage masters;
 
     /** The newest mark of each core epoch, oldest first. */
@@ -36,10 +36,15 @@ public final class SessionStorage implements StepLoop.Step, UsageOutbox, MasterA
     private volatile Runnable onWork = () -> {};
     private volatile Runnable onSealed = () -> {};
 
-    /** Wraps the usage journal and the stored list of masters. */
-    public SessionStorage(UsageOutbox journal, MasterAddressBook.TextStorage masters) {
-        this.journal = journal;
+    /** Wraps the stored list of masters. */
+    public SessionStorage(MasterAddressBook.TextStorage masters) {
         this.masters = masters;
+    }
+
+    /** Sets the usage journal. It is given the marks that have arrived without it. */
+    public void attach(UsageOutbox usage) {
+        journal = Optional.of(usage);
+        onWork.run();
     }
 
     /** Registers two listeners: for work that needs a step, and for batches to send. */
@@ -78,21 +83,25 @@ public final class SessionStorage implements StepLoop.Step, UsageOutbox, MasterA
     @Override
     public Duration step(long now) {
         saveMasters();
+        journal.ifPresent(this::exchange);
+        return IDLE;
+    }
+
+    private void exchange(UsageOutbox usage) {
         for (UsageMark mark : takeMarks()) {
             try {
-                journal.committed(mark);
+                usage.committed(mark);
             } catch (IOException e) {
                 LOG.error("cannot write a commit mark to the journal", e);
             }
         }
-        List<UsageBatch> current = journal.sealed();
+        List<UsageBatch> current = usage.sealed();
         synchronized (this) {
             sealed = marks.isEmpty() ? current : List.of();
         }
         if (!current.isEmpty()) {
             onSealed.run();
         }
-        return IDLE;
     }
 
     /** Writes the list of masters if it has changed. Call it once more after the session's end. */

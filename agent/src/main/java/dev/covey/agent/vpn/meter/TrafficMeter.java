@@ -1,6 +1,6 @@
 package dev.covey.agent.vpn.meter;
 
-import dev.covey.agent.platform.host.HostMetrics;
+import dev.covey.agent.platform.host.HostLoadSampler;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.vpn.driver.VpnDriver;
@@ -22,32 +22,26 @@ public final class TrafficMeter implements StepLoop.Step {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** How often the core is read while no user is connected. */
     private static final Duration QUIET_INTERVAL = Duration.ofSeconds(15);
-    /** How often the host is read while no user is connected. */
-    private static final Duration HOST_INTERVAL = Duration.ofSeconds(5);
 
     private static final String SOURCE = "meter";
 
     private final VpnDriver driver;
     private final UsageJournal journal;
-    private final HeartbeatMetrics metrics;
-    private final HostMetrics.Source hostMetricsSource;
+    private final InboundLoads metrics;
+    private final HostLoadSampler host;
     private final StatusReporter report;
     private Runnable listener = () -> {};
     private Optional<TrafficReading> reading = Optional.empty();
     private long coreDueAt = Long.MIN_VALUE;
-    private long hostDueAt = Long.MIN_VALUE;
+    private long loadsDueAt = Long.MIN_VALUE;
 
     /** Creates a meter. */
     public TrafficMeter(
-            VpnDriver driver,
-            UsageJournal journal,
-            HeartbeatMetrics metrics,
-            HostMetrics.Source hostMetricsSource,
-            StatusReporter report) {
+            VpnDriver driver, UsageJournal journal, InboundLoads metrics, HostLoadSampler host, StatusReporter report) {
         this.driver = driver;
         this.journal = journal;
         this.metrics = metrics;
-        this.hostMetricsSource = hostMetricsSource;
+        this.host = host;
         this.report = report;
     }
 
@@ -64,9 +58,13 @@ public final class TrafficMeter implements StepLoop.Step {
             reading = driver.read();
             coreDueAt = now + QUIET_INTERVAL.toNanos();
         }
-        if (now >= hostDueAt || (fresh && (reading.isPresent() || before.isPresent()))) {
-            metrics.update(readHostMetrics(now), reading, now);
-            hostDueAt = now + HOST_INTERVAL.toNanos();
+        boolean inUse = fresh && (reading.isPresent() || before.isPresent());
+        if (inUse) {
+            host.sample(now);
+        }
+        if (inUse || now >= loadsDueAt) {
+            metrics.update(reading, now);
+            loadsDueAt = now + HostLoadSampler.INTERVAL.toNanos();
         }
         try {
             if (fresh && reading.isPresent()) {
@@ -104,15 +102,6 @@ public final class TrafficMeter implements StepLoop.Step {
             journal.seal();
         } catch (IOException e) {
             LOG.error("cannot write the final reading to the journal", e);
-        }
-    }
-
-    private HostMetrics readHostMetrics(long now) {
-        try {
-            return hostMetricsSource.read(now);
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot read the host metrics", e);
-            return HostMetrics.NONE;
         }
     }
 

@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
-import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.ids.IdGenerator;
@@ -162,7 +162,7 @@ abstract class ContainerEngineConformance {
     }
 
     /** Keeps the end of what it receives. */
-    private static final class LastOutput implements InstanceOperations.Output {
+    private static final class LastOutput implements TaskOutput {
         private static final int KEPT = 1 << 16;
 
         private String text = "";

@@ -3,6 +3,8 @@ package dev.covey.agent.guests.instances;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.agent.platform.requests.DirectReplyChannel;
+import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.request.MessageBytes;

@@ -2,6 +2,7 @@ package dev.covey.agent.guests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.wire.v1.NeighbourItem;
 import dev.covey.wire.v1.SegmentItem;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.covey.agent.guests.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostNetworks;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.Epoch;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.covey.agent.guests.instances.ImageFetcher;
-import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.transfer.TransferClient;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -105,7 +105,7 @@ final class BlockSyncTest {
             try {
                 receiver.receive(channel);
             } catch (IOException e) {
-                channel.reply(InstanceException.reason(e));
+                channel.reply(TaskException.reason(e));
             }
             return true;
         } catch (IOException e) {

@@ -342,7 +342,7 @@ final class MasterConnectorTest {
                 (master, member) -> {},
                 NodeRequestListener.NONE,
                 time,
-                leases,
+                () -> leases,
                 Optional.empty());
         return new MasterConnector(masters, book, dependencies, (_, why) -> removals.add(why));
     }

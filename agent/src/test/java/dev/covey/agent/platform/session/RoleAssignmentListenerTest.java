@@ -3,8 +3,6 @@ package dev.covey.agent.platform.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.covey.agent.guests.watchdog.FakeWatchdog;
-import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
@@ -53,7 +51,7 @@ final class RoleAssignmentListenerTest {
                 (master, member) -> roleAssignments.add(master + "/" + member),
                 NodeRequestListener.NONE,
                 new ClusterTimeEstimate(clock),
-                new SingletonLeases(clock::nanos, new FakeWatchdog()),
+                () -> LeaseRenewal.NONE,
                 Optional.empty());
         MasterAddressBook book = new MasterAddressBook(file, certificates, Optional.empty());
         return new MasterConnector(masters, book, dependencies, (_, _) -> {});

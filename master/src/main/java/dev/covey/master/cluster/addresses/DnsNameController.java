@@ -1,8 +1,5 @@
 package dev.covey.master.cluster.addresses;
 
-import dev.covey.master.elastic.balancers.ElasticNames;
-import dev.covey.master.elastic.balancers.FloatingAddresses;
-import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -10,8 +7,6 @@ import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.elastic.ElasticKinds;
-import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.DnsName;
 import dev.covey.runtime.control.Controller;
@@ -29,12 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Keeps the cluster's DNS name pointed at the ready masters. All of them, not the active one: each serves everything,
- * and clients that know several need not wait for a record to time out when one is lost. The names of elastic clusters
- * are below it, and lead to the workers that serve them. Its keys are those of the rows of names.
+ * and clients that know several need not wait for a record to time out when one is lost. The names of services are
+ * below it, and lead to the workers that serve them. Its keys are those of the rows of names.
  */
 public final class DnsNameController implements Controller {
 
@@ -43,6 +39,13 @@ public final class DnsNameController implements Controller {
     /** A DNS name and its desired addresses. */
     private record Goal(DnsName name, List<String> addresses) {}
 
+    private final List<ServiceNames> products;
+
+    /** Creates the controller for the masters' name and the names of the products' services. */
+    public DnsNameController(List<ServiceNames> products) {
+        this.products = products;
+    }
+
     @Override
     public String name() {
         return "dns-name";
@@ -50,12 +53,13 @@ public final class DnsNameController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(
-                Key.specPrefix(CoreKinds.CLUSTER),
-                Key.specPrefix(CoreKinds.NODE),
-                Key.statusPrefix(CoreKinds.NODE),
-                Key.specPrefix(ElasticKinds.LOAD_BALANCER),
-                ObservedBalancer.PREFIX);
+        return Stream.concat(
+                        Stream.of(
+                                Key.specPrefix(CoreKinds.CLUSTER),
+                                Key.specPrefix(CoreKinds.NODE),
+                                Key.statusPrefix(CoreKinds.NODE)),
+                        products.stream().flatMap(product -> product.inputs().stream()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
@@ -67,11 +71,19 @@ public final class DnsNameController implements Controller {
     public Collection<String> keys(Resources resources) {
         Set<String> keys = new TreeSet<>(Set.of(PublishedName.ROW));
         resources.view().list(PublishedName.ROW).stream().map(StoreRow::key).forEach(keys::add);
-        resources.list(CoreKinds.CLUSTER).stream()
-                .filter(c ->
-                        ElasticSpec.of(c.spec()).filter(e -> !e.runsInCloud()).isPresent())
-                .forEach(c -> keys.add(PublishedName.ROW + "/" + c.id()));
+        resources
+                .ownCluster()
+                .flatMap(cluster -> cluster.spec().stableAddress().dnsName())
+                .ifPresent(own -> services(own, resources).forEach(service -> keys.add(key(service))));
         return keys;
+    }
+
+    private Stream<ServiceNames.NamedService> services(DnsName own, Resources resources) {
+        return products.stream().flatMap(product -> product.below(own.name(), resources).stream());
+    }
+
+    private static String key(ServiceNames.NamedService service) {
+        return PublishedName.ROW + "/" + service.id();
     }
 
     @Override
@@ -95,15 +107,19 @@ public final class DnsNameController implements Controller {
     }
 
     /** Returns the desired record; empty if there is nothing to publish or remove. */
-    private static Optional<Goal> goal(String key, DnsName own, Resources resources, Optional<PublishedName> row) {
-        Optional<DnsName> name = name(key, own, resources);
+    private Optional<Goal> goal(String key, DnsName own, Resources resources, Optional<PublishedName> row) {
+        Optional<ServiceNames.NamedService> service =
+                services(own, resources).filter(each -> key(each).equals(key)).findFirst();
+        Optional<DnsName> name = key.equals(PublishedName.ROW)
+                ? Optional.of(own)
+                : service.flatMap(each -> own.of(each.label() + "." + own.name()));
         if (name.isEmpty()) {
             return row.filter(published ->
                             !published.accepted() || !published.addresses().isEmpty())
                     .flatMap(published -> own.of(published.name()))
                     .map(gone -> new Goal(gone, List.of()));
         }
-        List<String> ready = addresses(key, resources);
+        List<String> ready = addresses(service, resources);
         // Keep the old addresses while no node is ready; an empty record helps nobody.
         List<String> kept = row.filter(published -> isOf(published, name.get()))
                 .map(PublishedName::addresses)
@@ -112,36 +128,18 @@ public final class DnsNameController implements Controller {
                 .filter(goal -> !goal.addresses().isEmpty());
     }
 
-    private static Optional<DnsName> name(String key, DnsName own, Resources resources) {
-        if (key.equals(PublishedName.ROW)) {
-            return Optional.of(own);
-        }
-        return resources
-                .get(CoreKinds.CLUSTER, cluster(key))
-                .map(cluster -> ElasticNames.label(cluster, own.name()))
-                .filter(label -> label.matches(ElasticSpec.LABEL))
-                .flatMap(label -> own.of(label + "." + own.name()));
-    }
-
-    private static String cluster(String key) {
-        return key.substring(PublishedName.ROW.length() + 1);
-    }
-
     private static boolean isOf(PublishedName published, DnsName wanted) {
         return published.name().equals(wanted.name())
                 && published.server().equals(wanted.server().toString());
     }
 
-    private static List<String> addresses(String key, Resources resources) {
-        Optional<String> floating = key.equals(PublishedName.ROW)
-                ? Optional.empty()
-                : new FloatingAddresses(resources).published(cluster(key));
+    private static List<String> addresses(Optional<ServiceNames.NamedService> service, Resources resources) {
+        Optional<String> floating = service.flatMap(ServiceNames.NamedService::floatingAddress);
         if (floating.isPresent()) {
             return List.of(floating.get());
         }
-        Predicate<Resource<NodeSpec, NodeStatus>> serves = key.equals(PublishedName.ROW)
-                ? node -> node.spec().master()
-                : on(ElasticNames.serving(resources, cluster(key)));
+        Predicate<Resource<NodeSpec, NodeStatus>> serves =
+                service.map(each -> on(each.nodes())).orElse(node -> node.spec().master());
         return resources.list(CoreKinds.NODE).stream()
                 .filter(serves)
                 .filter(node -> node.status().filter(DnsNameController::isReady).isPresent())

@@ -1,13 +1,10 @@
 package dev.covey.master.cluster.addresses;
 
-import dev.covey.master.elastic.balancers.ElasticNames;
-import dev.covey.master.elastic.balancers.FloatingAddresses;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.net.DnsZone;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -21,11 +18,11 @@ import java.util.stream.Stream;
 
 /**
  * Builds the records of the cluster's DNS zone: the apex (ready masters), {@code masters}, {@code active}, each node,
- * and each elastic cluster's load balancers.
+ * and each of the products' services.
  *
  * @param active node id, if one is known
  */
-record ZoneRecords(Resources resources, Optional<String> active) {
+record ZoneRecords(Resources resources, Optional<String> active, List<ServiceNames> products) {
 
     /** The label of the zone's name server. It ignores readiness, to match the parent's glue records. */
     static final String MASTERS = "masters";
@@ -47,7 +44,7 @@ record ZoneRecords(Resources resources, Optional<String> active) {
             case MASTERS -> Optional.of(of(node -> node.spec().master()));
             case "active" -> Optional.of(of(node -> active.equals(Optional.of(node.id()))));
             default ->
-                Stream.of(of(node -> is(node, label)), floatingAddress(label), of(loadBalancerNodes(label)))
+                Stream.of(of(node -> is(node, label)), floatingAddress(label), of(servingNodes(label)))
                         .filter(found -> !found.isEmpty())
                         .findFirst();
         };
@@ -57,28 +54,26 @@ record ZoneRecords(Resources resources, Optional<String> active) {
         return resource.name().toLowerCase(Locale.ROOT).equals(label);
     }
 
-    private Stream<String> elasticClusters(String label) {
+    private Stream<ServiceNames.NamedService> services(String label) {
         String zone = resources
                 .ownCluster()
                 .flatMap(own -> own.spec().stableAddress().dnsZone())
                 .map(DnsZone::name)
                 .orElse("");
-        return resources.list(CoreKinds.CLUSTER).stream()
-                .filter(cluster -> ElasticSpec.of(cluster.spec()).isPresent())
-                .filter(cluster -> ElasticNames.label(cluster, zone).equals(label))
-                .map(Resource::id);
+        return products.stream()
+                .flatMap(product -> product.below(zone, resources).stream())
+                .filter(service -> service.label().equals(label));
     }
 
     private List<String> floatingAddress(String label) {
-        return elasticClusters(label)
-                .flatMap(cluster -> new FloatingAddresses(resources).published(cluster).stream())
+        return services(label)
+                .flatMap(service -> service.floatingAddress().stream())
                 .toList();
     }
 
-    private Predicate<Resource<NodeSpec, NodeStatus>> loadBalancerNodes(String label) {
-        Set<String> nodes = elasticClusters(label)
-                .flatMap(cluster -> ElasticNames.serving(resources, cluster).stream())
-                .collect(Collectors.toSet());
+    private Predicate<Resource<NodeSpec, NodeStatus>> servingNodes(String label) {
+        Set<String> nodes =
+                services(label).flatMap(service -> service.nodes().stream()).collect(Collectors.toSet());
         return node -> nodes.contains(node.id()) && isReady(node);
     }
 

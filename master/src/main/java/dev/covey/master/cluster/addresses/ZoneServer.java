@@ -35,6 +35,7 @@ public final class ZoneServer implements AutoCloseable {
     private final TaskRunner threads;
     private final Clock clock;
     private final List<DnsListener> listeners = new ArrayList<>();
+    private final List<ServiceNames> products;
     private Optional<Binding> served = Optional.empty();
     private String lastError = "";
 
@@ -42,11 +43,12 @@ public final class ZoneServer implements AutoCloseable {
     private record Binding(DnsZone zone, Set<String> addresses) {}
 
     /** Creates the DNS server of the node {@code self}. */
-    public ZoneServer(Store store, String self, TaskRunner threads, Clock clock) {
+    public ZoneServer(Store store, String self, TaskRunner threads, Clock clock, List<ServiceNames> products) {
         this.store = store;
         this.self = self;
         this.threads = threads;
         this.clock = clock;
+        this.products = products;
     }
 
     /** Starts, stops or rebinds the listeners to match the current settings. */
@@ -100,7 +102,7 @@ public final class ZoneServer implements AutoCloseable {
         return zone(resources)
                 .flatMap(zone -> new AuthoritativeResponder(
                                 zone.name(),
-                                new ZoneRecords(resources, active),
+                                new ZoneRecords(resources, active, products),
                                 resources.view().revision())
                         .answer(packet, most));
     }

@@ -54,7 +54,7 @@ public record AccountEndpoints(
 
     private List<ApiEndpoint> admins() {
         return kinds.of(
-                ResourceKind.of(CoreKinds.ADMIN, AdminView.class)
+                ResourceKind.of(CoreKinds.ADMIN, AdminView.class, AdminView::of)
                         .at(ADMINS, "{admin}")
                         .adminsOnly()
                         .refersToAll(
@@ -93,7 +93,7 @@ public record AccountEndpoints(
 
     private List<ApiEndpoint> tokens() {
         return kinds.of(
-                ResourceKind.of(CoreKinds.TOKEN, TokenView.class)
+                ResourceKind.of(CoreKinds.TOKEN, TokenView.class, TokenView::of)
                         .at(TOKENS, "{token}")
                         .adminsOnly()
                         .delete("Revokes and deletes an API token.", (token, change) -> {

@@ -1,24 +1,20 @@
 package dev.covey.master.cluster.compromise;
 
-import dev.covey.master.elastic.domains.DomainOrderHistory;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.PluralForms;
-import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.elastic.DomainSpec;
-import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.json.Json;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** Orders new certificates for the domains that a removed node served, and logs what an administrator must replace. */
-public record CompromisedNodeJob(JobCommandRunner steps) implements OperationJob {
+public record CompromisedNodeJob(JobCommandRunner steps, NodeWorkloads workloads) implements OperationJob {
 
     static final String TYPE = "node-compromised";
 
@@ -31,10 +27,10 @@ public record CompromisedNodeJob(JobCommandRunner steps) implements OperationJob
     /**
      * What the node knew at its removal.
      *
-     * @param domains ids
+     * @param renewable the ids of the resources that get certificates with new keys
      * @param manual sentences for the administrator
      */
-    record Parameters(List<String> domains, List<String> manual) {}
+    record Parameters(List<String> renewable, List<String> manual) {}
 
     @Override
     public String type() {
@@ -60,8 +56,8 @@ public record CompromisedNodeJob(JobCommandRunner steps) implements OperationJob
                 .forEach(line -> job.log(line.group().strip()));
         job.stage(ORDER);
         int ordered = 0;
-        for (String domain : known.domains()) {
-            ordered += order(job, domain) ? 1 : 0;
+        for (String resource : known.renewable()) {
+            ordered += order(job, resource) ? 1 : 0;
         }
         return PluralForms.count(ordered, "certificate") + " ordered; the log lists what you must replace";
     }
@@ -70,16 +66,13 @@ public record CompromisedNodeJob(JobCommandRunner steps) implements OperationJob
     private boolean order(JobContext job, String id) throws InterruptedException {
         job.step();
         String order = UUID.nameUUIDFromBytes(Json.utf8(job.operation() + id)).toString();
-        Optional<String> name = job.resources()
-                .get(ElasticKinds.DOMAIN, id)
-                .filter(domain -> domain.spec().acme().isPresent())
-                .map(Resource::name);
-        if (name.isPresent() && job.resources().get(CoreKinds.OPERATION, order).isEmpty()) {
-            steps.run(
-                    job,
-                    id,
-                    new StartOperation(order, DomainSpec.OPERATION, name.get(), Map.of(DomainOrderHistory.DOMAIN, id)));
+        Optional<Command> renewal = workloads
+                .ask(product -> product.renewal(job.resources(), id, order).stream())
+                .findFirst();
+        if (renewal.isPresent()
+                && job.resources().get(CoreKinds.OPERATION, order).isEmpty()) {
+            steps.run(job, id, renewal.get());
         }
-        return name.isPresent();
+        return renewal.isPresent();
     }
 }

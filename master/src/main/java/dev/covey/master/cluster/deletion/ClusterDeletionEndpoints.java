@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.deletion;
 
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -19,7 +20,8 @@ import dev.covey.runtime.resource.Resources;
 import java.util.List;
 
 /** Serves {@code DELETE /v1/clusters/self}, and rejects other changes during a deletion. Thread-safe. */
-public record ClusterDeletionEndpoints(CommandExecutor executor, StoreSealer seals, IdGenerator ids) {
+public record ClusterDeletionEndpoints(
+        CommandExecutor executor, StoreSealer seals, IdGenerator ids, NodeWorkloads workloads) {
 
     private static final QueryParameter FORCE = QueryParameter.flag("force", "Ignores unreachable nodes and clouds.");
 
@@ -43,7 +45,7 @@ public record ClusterDeletionEndpoints(CommandExecutor executor, StoreSealer sea
         boolean force = FORCE.isSet(call);
         return call.isDryRun()
                 ? ApiResponse.json(
-                        ClusterDeletionPlanner.plan(executor.reading(call).resources(), force))
+                        ClusterDeletionPlanner.plan(executor.reading(call).resources(), force, workloads))
                 : executor.accept(call, new StartClusterDeletion(ids.id(), force, seals));
     }
 

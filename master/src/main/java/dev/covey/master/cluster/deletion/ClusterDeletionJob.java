@@ -1,8 +1,7 @@
 package dev.covey.master.cluster.deletion;
 
 import dev.covey.master.cluster.backups.BackupJob;
-import dev.covey.master.elastic.clusters.DeleteElasticCluster;
-import dev.covey.master.guests.groups.HeldStack;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobCommandRunner;
@@ -10,19 +9,13 @@ import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.BackupSchedule.BucketAccess;
-import dev.covey.model.cluster.ClusterSpec;
-import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.ClusterTombstone;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
-import dev.covey.model.elastic.ElasticSpec;
-import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -34,7 +27,12 @@ import java.util.function.Consumer;
  * @param pause sleeps between checks
  */
 public record ClusterDeletionJob(
-        JobCommandRunner commands, BackupJob backups, ClusterMetrics metrics, Clock clock, Consumer<Duration> pause)
+        JobCommandRunner commands,
+        BackupJob backups,
+        ClusterMetrics metrics,
+        Clock clock,
+        Consumer<Duration> pause,
+        NodeWorkloads workloads)
         implements OperationJob {
 
     private static final String BACKUP = "Write the final backup";
@@ -101,9 +99,11 @@ public record ClusterDeletionJob(
     /** Stacks that outlived the cluster would keep costing money with nothing to manage them. */
     private void deleteCloudClusters(JobContext context, boolean force) throws InterruptedException {
         context.stage(CLOUDS);
-        for (var cluster : cloudClusters(context.resources())) {
+        for (var deletion : workloads
+                .ask(product -> product.externalDeletions(context.resources()).entrySet().stream())
+                .toList()) {
             context.step();
-            commands.run(context, cluster.id(), new DeleteElasticCluster(cluster.id(), OptionalLong.empty()));
+            commands.run(context, deletion.getKey(), deletion.getValue());
         }
         if (!await(context, CLOUD_TIMEOUT, () -> stacks(context).isEmpty())) {
             String left = "OpenStack has not deleted these stacks: %s.".formatted(String.join(", ", stacks(context)));
@@ -137,19 +137,9 @@ public record ClusterDeletionJob(
                 .toList();
     }
 
-    private static List<String> stacks(JobContext context) {
-        StoreView view = context.resources().view();
-        return view.list(HeldStack.PREFIX).stream()
-                .flatMap(row -> HeldStack.of(view, row.id()).stream())
-                .map(HeldStack::name)
-                .toList();
-    }
-
-    static List<Resource<ClusterSpec, ClusterStatus>> cloudClusters(Resources resources) {
-        return resources.list(CoreKinds.CLUSTER).stream()
-                .filter(cluster -> ElasticSpec.of(cluster.spec())
-                        .filter(ElasticSpec::runsInCloud)
-                        .isPresent())
+    private List<String> stacks(JobContext context) {
+        return workloads
+                .ask(product -> product.externalResources(context.resources()).stream())
                 .toList();
     }
 

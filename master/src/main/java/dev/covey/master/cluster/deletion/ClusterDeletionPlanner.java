@@ -1,11 +1,10 @@
 package dev.covey.master.cluster.deletion;
 
 import dev.covey.master.cluster.firewall.StoredFirewall;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,14 +17,11 @@ final class ClusterDeletionPlanner {
 
     private ClusterDeletionPlanner() {}
 
-    static PlanView plan(Resources resources, boolean force) {
+    static PlanView plan(Resources resources, boolean force, NodeWorkloads workloads) {
         var nodes = resources.list(CoreKinds.NODE);
-        var inbounds = resources.list(VpnKinds.INBOUND);
-        var users = resources.stream(VpnKinds.USER).limit(MAX_LISTED).toList();
-        var instances = resources.list(GuestKinds.INSTANCE);
-        var inClouds = ClusterDeletionJob.cloudClusters(resources);
-        List<Resource<?, ?>> removes = Stream.of(nodes, inbounds, users, instances, inClouds)
-                .<Resource<?, ?>>flatMap(all -> all.stream().limit(MAX_LISTED))
+        List<Resource<?, ?>> removes = Stream.<Resource<?, ?>>concat(
+                        nodes.stream().limit(MAX_LISTED),
+                        workloads.ask(product -> product.deletedWithCluster(resources, MAX_LISTED)))
                 .toList();
         List<String> effects = new ArrayList<>();
         resources
@@ -35,20 +31,9 @@ final class ClusterDeletionPlanner {
                 .ifPresent(schedule ->
                         effects.add("A final backup is written to %s. You need its passphrase to restore the cluster."
                                 .formatted(schedule.to())));
-        if (!inClouds.isEmpty()) {
-            effects.add(
-                    "Clusters in OpenStack (%d) are deleted with their servers and disks.".formatted(inClouds.size()));
-        }
-        if (!users.isEmpty() || !inbounds.isEmpty()) {
-            effects.add("Inbounds (%d) close, and users (%d) lose access."
-                    .formatted(
-                            inbounds.size(), resources.view().ids(VpnKinds.USER).size()));
-        }
-        if (!instances.isEmpty()) {
-            effects.add(
-                    "Instances (%d) stop. Containers keep their disks on the workers; the backup does not include them."
-                            .formatted(instances.size()));
-        }
+        workloads
+                .ask(product -> product.clusterDeletionEffects(resources).stream())
+                .forEach(effects::add);
         if (StoredFirewall.read(resources.view()).isEnabled()) {
             effects.add("The firewall is removed, so other services on the machines become reachable.");
         }

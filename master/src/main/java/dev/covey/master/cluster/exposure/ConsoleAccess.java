@@ -3,6 +3,7 @@ package dev.covey.master.cluster.exposure;
 import dev.covey.master.cluster.firewall.FirewallSnapshot;
 import dev.covey.master.cluster.firewall.StoredFirewall;
 import dev.covey.master.cluster.firewall.rules.FirewallInventory;
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.model.cluster.ExposureSettings;
 import dev.covey.model.net.CidrBlock;
@@ -24,6 +25,7 @@ public final class ConsoleAccess {
     private final Supplier<Resources> local;
     private final String self;
     private final InstantSource time;
+    private final List<FirewallSource> sources;
     private volatile @Nullable Snapshot last;
 
     /**
@@ -33,10 +35,11 @@ public final class ConsoleAccess {
      * @param self this master's node id
      * @param time cluster time
      */
-    public ConsoleAccess(Supplier<Resources> local, String self, InstantSource time) {
+    public ConsoleAccess(Supplier<Resources> local, String self, InstantSource time, List<FirewallSource> sources) {
         this.local = local;
         this.self = self;
         this.time = time;
+        this.sources = sources;
     }
 
     /** Returns whether the console is served only to listed networks, so that strangers must learn nothing. */
@@ -133,7 +136,7 @@ public final class ConsoleAccess {
 
         private synchronized FirewallSnapshot firewall() {
             if (firewall == null) {
-                firewall = FirewallSnapshot.read(resources, time.instant());
+                firewall = FirewallSnapshot.read(resources, time.instant(), sources);
             }
             return firewall;
         }

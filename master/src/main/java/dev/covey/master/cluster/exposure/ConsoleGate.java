@@ -4,7 +4,6 @@ import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestTarget;
-import dev.covey.master.vpn.subscription.SubscriptionRoute;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.join.AccessTicket;
@@ -17,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Stands in front of everything on a master's HTTPS port. It answers subscription links, passes on the requests of
- * those who may see the console, and gives everybody else a bare 404. Thread-safe.
+ * Stands in front of everything on a master's HTTPS port. It answers the products' public pages, such as subscriptions,
+ * passes on the requests of those who may see the console, and gives everybody else a bare 404. Thread-safe.
  *
  * @param local supplies this master's latest view
  * @param root recognizes root on this machine, who can always get in
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record ConsoleGate(
         ConsoleAccess access,
-        SubscriptionRoute subscriptions,
+        Function<ApiRequest, Optional<ApiResponse>> publicPages,
         Supplier<Resources> local,
         Optional<LocalRoot> root,
         Function<ApiRequest, ApiResponse> api)
@@ -40,9 +39,7 @@ public record ConsoleGate(
 
     @Override
     public ApiResponse apply(ApiRequest request) {
-        return subscriptions
-                .onHttpsPort(request)
-                .orElseGet(() -> admits(request) ? api.apply(request) : ApiResponse.bare(404));
+        return publicPages.apply(request).orElseGet(() -> admits(request) ? api.apply(request) : ApiResponse.bare(404));
     }
 
     /** The handshake accepts no certificate but that of a node of this cluster. */

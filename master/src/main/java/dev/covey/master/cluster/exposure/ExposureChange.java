@@ -1,6 +1,7 @@
 package dev.covey.master.cluster.exposure;
 
 import dev.covey.master.cluster.firewall.rules.FirewallInventory;
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.auth.LocalRoot;
@@ -23,11 +24,12 @@ public record ExposureChange(
         Optional<Integer> subscriptionPort,
         Optional<List<String>> consoleNetworks,
         Optional<List<String>> trustedProxies,
-        List<InetAddress> caller) {
+        List<InetAddress> caller,
+        List<FirewallSource> sources) {
 
     /** Changes nothing. */
-    public static final ExposureChange NONE =
-            new ExposureChange(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+    public static final ExposureChange NONE = new ExposureChange(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of());
 
     /** Returns the addresses by which a request is admitted; none for root on a master, who always is. */
     public static List<InetAddress> addressesOf(ApiCall call, Resources resources) {
@@ -56,7 +58,7 @@ public record ExposureChange(
     private void checkCallerIsListed(List<CidrBlock> networks, Resources resources) {
         for (InetAddress address : caller) {
             FieldChecks.require(
-                    ConsoleAccess.isListed(networks, address, () -> new FirewallInventory(resources)),
+                    ConsoleAccess.isListed(networks, address, () -> new FirewallInventory(resources, sources)),
                     "consoleNetworks",
                     "would lock you out. Add %s, or change the setting as root on a master."
                             .formatted(HostLiterals.text(address)));

@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.firewall;
 
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -8,6 +9,7 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -16,7 +18,11 @@ import java.util.function.Function;
  * @param outcome what happened to the change, such as {@code confirmed}
  * @param transition returns the new row, or refuses
  */
-record ChangeFirewall(String verb, String outcome, Function<FirewallSnapshot, StoredFirewall> transition)
+record ChangeFirewall(
+        String verb,
+        String outcome,
+        Function<FirewallSnapshot, StoredFirewall> transition,
+        List<FirewallSource> sources)
         implements Command {
     @Override
     public Kind kind() {
@@ -30,7 +36,7 @@ record ChangeFirewall(String verb, String outcome, Function<FirewallSnapshot, St
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        FirewallSnapshot snapshot = FirewallSnapshot.read(context.resources(), context.now());
+        FirewallSnapshot snapshot = FirewallSnapshot.read(context.resources(), context.now(), sources);
         StoredFirewall next = transition.apply(snapshot);
         EventSpec event = new EventSpec(
                 EventSpec.Severity.NOTICE,

@@ -1,12 +1,14 @@
 package dev.covey.master.cluster.firewall;
 
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.master.platform.dispatch.PlacedItem;
 import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FirewallItem;
 import dev.covey.wire.v1.Item;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Recompiles the nodes' firewall assignments when their inputs change. For one thread. */
 public final class FirewallAssigner implements DispatchFeature {
@@ -22,12 +25,19 @@ public final class FirewallAssigner implements DispatchFeature {
     private static final List<String> WATCHED =
             List.of(StoredFirewall.ROW, Key.specPrefix(CoreKinds.JOIN_STRING), Key.specPrefix(CoreKinds.CLUSTER));
 
+    /** No rule depends on the kinds that change all the time. */
+    private static final List<String> IGNORED = KindCatalog.with(Kind.Trait.NUMEROUS).stream()
+            .flatMap(kind -> Stream.of(Key.specPrefix(kind), Key.statusPrefix(kind)))
+            .toList();
+
     private final DispatchContext context;
+    private final List<FirewallSource> sources;
     private Set<String> assigned = Set.of();
     private Instant validUntil = Instant.MIN;
 
-    public FirewallAssigner(DispatchContext context) {
+    public FirewallAssigner(DispatchContext context, List<FirewallSource> sources) {
         this.context = context;
+        this.sources = sources;
     }
 
     @Override
@@ -53,9 +63,7 @@ public final class FirewallAssigner implements DispatchFeature {
 
     @Override
     public void changed(Resources resources, List<String> rows) {
-        if (!rows.stream()
-                .allMatch(row -> row.startsWith(Key.specPrefix(VpnKinds.USER))
-                        || row.startsWith(Key.statusPrefix(VpnKinds.USER)))) {
+        if (!rows.stream().allMatch(row -> IGNORED.stream().anyMatch(row::startsWith))) {
             invalidate();
         }
     }
@@ -72,7 +80,7 @@ public final class FirewallAssigner implements DispatchFeature {
             return;
         }
         FirewallSnapshot snapshot =
-                FirewallSnapshot.read(resources, context.dependencies().time().now());
+                FirewallSnapshot.read(resources, context.dependencies().time().now(), sources);
         validUntil = snapshot.validUntil();
         Map<String, FirewallItem> items = snapshot.assignments();
         assigned.stream()

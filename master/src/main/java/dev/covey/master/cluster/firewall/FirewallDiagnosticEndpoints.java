@@ -3,6 +3,7 @@ package dev.covey.master.cluster.firewall;
 import dev.covey.master.cluster.firewall.rules.FirewallEvaluator;
 import dev.covey.master.cluster.firewall.rules.FirewallInventory;
 import dev.covey.master.cluster.firewall.rules.FirewallMacros;
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.cluster.firewall.rules.IpProtocols;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.api.AccessLevel;
@@ -38,7 +39,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Read-only REST endpoints for the firewall: node states, counters, logs, tests and macros. */
-record FirewallDiagnosticEndpoints(CommandExecutor executor, FirewallInspector inspector, InstantSource time) {
+record FirewallDiagnosticEndpoints(
+        CommandExecutor executor, FirewallInspector inspector, InstantSource time, List<FirewallSource> sources) {
     private static final int ECHO_REQUEST = 8;
     private static final int ECHO_REQUEST_V6 = 128;
     private static final QueryParameter FROM =
@@ -97,7 +99,7 @@ record FirewallDiagnosticEndpoints(CommandExecutor executor, FirewallInspector i
                 call -> {
                     ReadResult read = executor.reading(call);
                     return read.mark(ApiResponse.json(
-                            handler.apply(call, FirewallSnapshot.read(read.resources(), time.instant()))));
+                            handler.apply(call, FirewallSnapshot.read(read.resources(), time.instant(), sources))));
                 });
     }
 

@@ -3,6 +3,7 @@ package dev.covey.master.cluster.firewall;
 import dev.covey.master.cluster.firewall.AdministratorSession.SshSessionRequest;
 import dev.covey.master.cluster.firewall.rules.FirewallCompiler;
 import dev.covey.master.cluster.firewall.rules.FirewallInventory;
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -39,6 +40,7 @@ public final class FirewallEndpoints {
     private final Clock clock;
     private final InstantSource time;
     private final IdGenerator ids;
+    private final List<FirewallSource> sources;
 
     /**
      * Creates the endpoints.
@@ -52,18 +54,20 @@ public final class FirewallEndpoints {
             String self,
             Clock clock,
             InstantSource time,
-            IdGenerator ids) {
+            IdGenerator ids,
+            List<FirewallSource> sources) {
         this.executor = executor;
         this.inspector = inspector;
         this.self = self;
         this.clock = clock;
         this.time = time;
         this.ids = ids;
+        this.sources = sources;
     }
 
     /** Returns all of the firewall's endpoints. */
     public List<ApiEndpoint> endpoints() {
-        var diagnostics = new FirewallDiagnosticEndpoints(executor, inspector, time);
+        var diagnostics = new FirewallDiagnosticEndpoints(executor, inspector, time, sources);
         return Stream.concat(configuration().stream(), diagnostics.endpoints().stream())
                 .toList();
     }
@@ -123,7 +127,7 @@ public final class FirewallEndpoints {
     private ApiResponse plan(ApiCall call) {
         var body = call.body(ApplyFirewallRequest.class);
         ReadResult read = executor.reading(call);
-        var snapshot = FirewallSnapshot.read(read.resources(), time.instant());
+        var snapshot = FirewallSnapshot.read(read.resources(), time.instant(), sources);
         return read.mark(ApiResponse.json(
                 new FirewallProposal(snapshot, "", body.text(), "", sessions(call, body.ssh())).plan()));
     }
@@ -181,17 +185,17 @@ public final class FirewallEndpoints {
 
     private List<AdministratorSession> sessions(ApiCall call, Optional<SshSessionRequest> ssh) {
         return AdministratorSession.of(
-                call.request(), ssh, new FirewallInventory(executor.reader().local()), self, clock.nanos());
+                call.request(), ssh, new FirewallInventory(executor.reader().local(), sources), self, clock.nanos());
     }
 
     private ApiResponse change(
             ApiCall call, String verb, String outcome, Function<FirewallSnapshot, StoredFirewall> transition) {
-        CommandResult result = executor.execute(call, new ChangeFirewall(verb, outcome, transition));
+        CommandResult result = executor.execute(call, new ChangeFirewall(verb, outcome, transition, sources));
         return CommandExecutor.withWriteHeaders(view(executor.reader().local()), call, result);
     }
 
     private ApiResponse view(Resources resources) {
-        FirewallSnapshot snapshot = FirewallSnapshot.read(resources, time.instant());
+        FirewallSnapshot snapshot = FirewallSnapshot.read(resources, time.instant(), sources);
         StoredFirewall.Version confirmed = snapshot.stored().confirmed();
         FirewallCompiler compiler = snapshot.inForce();
         Instant now = snapshot.now();

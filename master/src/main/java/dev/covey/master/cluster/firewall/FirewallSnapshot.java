@@ -4,6 +4,7 @@ import dev.covey.master.cluster.firewall.rules.FirewallCompiler;
 import dev.covey.master.cluster.firewall.rules.FirewallConfig;
 import dev.covey.master.cluster.firewall.rules.FirewallEvaluator;
 import dev.covey.master.cluster.firewall.rules.FirewallInventory;
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -28,13 +29,14 @@ import java.util.function.Function;
 /** The firewall and the cluster at one revision and cluster time. Immutable. */
 public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventory, Instant now) {
     /** Reads the snapshot from the store. */
-    public static FirewallSnapshot read(Resources resources, Instant now) {
-        return new FirewallSnapshot(StoredFirewall.read(resources.view()), new FirewallInventory(resources), now);
+    public static FirewallSnapshot read(Resources resources, Instant now, List<FirewallSource> sources) {
+        return new FirewallSnapshot(
+                StoredFirewall.read(resources.view()), new FirewallInventory(resources, sources), now);
     }
 
     /** Returns the ids of the elastic clusters that have rules of their own, confirmed or on trial. */
-    public static Set<String> filteredClusters(Resources resources) {
-        FirewallSnapshot snapshot = read(resources, Instant.MIN);
+    public static Set<String> filteredClusters(Resources resources, List<FirewallSource> sources) {
+        FirewallSnapshot snapshot = read(resources, Instant.MIN, sources);
         Set<String> ids =
                 new HashSet<>(snapshot.permanent(snapshot.stored.confirmed()).filteredClusters());
         snapshot.stored

@@ -6,9 +6,6 @@ import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.vpn.InboundSpec;
-import dev.covey.model.vpn.InboundStatus;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -23,7 +20,7 @@ final class AbandonedJoinCleanup {
     /** Maximum time from admission to the agent's first message. */
     static final Duration WITHIN = Duration.ofMinutes(10);
 
-    private static final int MAX_INBOUNDS = 30;
+    private static final int MAX_PARTS = 30;
 
     private AbandonedJoinCleanup() {}
 
@@ -44,11 +41,9 @@ final class AbandonedJoinCleanup {
     /** Returns a plan that deletes the node. */
     static ReconcilePlan plan(Resource<NodeSpec, NodeStatus> node, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
-        List<Resource<InboundSpec, InboundStatus>> inbounds = context.resources().list(VpnKinds.INBOUND).stream()
-                .filter(i -> i.spec().node().equals(node.id()))
-                .toList();
-        inbounds.stream().limit(MAX_INBOUNDS).forEach(builder::delete);
-        if (inbounds.size() > MAX_INBOUNDS) {
+        List<Resource<?, ?>> parts = DeleteNode.parts(context.resources(), node.id());
+        parts.stream().limit(MAX_PARTS).forEach(builder::delete);
+        if (parts.size() > MAX_PARTS) {
             return ReconcilePlan.of(builder, node.name() + " never connected").withRequeueAfter(Duration.ZERO);
         }
         builder.delete(node);

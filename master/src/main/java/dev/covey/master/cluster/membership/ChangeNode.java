@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.membership;
 
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -22,7 +23,7 @@ import java.util.List;
  *
  * @param node id or name
  */
-public record ChangeNode(String node, NodeInput input) implements Command {
+public record ChangeNode(String node, NodeInput input, NodeWorkloads workloads) implements Command {
 
     @Override
     public Kind kind() {
@@ -48,7 +49,7 @@ public record ChangeNode(String node, NodeInput input) implements Command {
         }
         ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
         TransactionBuilder builder = context.newTransaction();
-        new PurposeRemovalCheck(context.resources(), old).check(spec.purposes(), builder);
+        new PurposeRemovalCheck(context.resources(), old, workloads).check(spec.purposes(), builder);
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
             builder.update(old, next.next(), spec);
         }

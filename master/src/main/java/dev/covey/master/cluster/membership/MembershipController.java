@@ -13,7 +13,6 @@ import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.cluster.nodes.NodeStatus.State;
 import dev.covey.model.cluster.nodes.PlannedAbsence;
 import dev.covey.model.json.EnumNames;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes each node's status from its heartbeats and rolls back abandoned joins. Keyed by node id. */
@@ -76,11 +76,13 @@ public final class MembershipController implements Controller {
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(
-                ControllerOutput.status(CoreKinds.NODE),
-                ControllerOutput.removal(CoreKinds.NODE),
-                ControllerOutput.removal(VpnKinds.INBOUND),
-                ControllerOutput.status(CoreKinds.JOIN_STRING));
+        return Stream.concat(
+                        Stream.of(
+                                ControllerOutput.status(CoreKinds.NODE),
+                                ControllerOutput.removal(CoreKinds.NODE),
+                                ControllerOutput.status(CoreKinds.JOIN_STRING)),
+                        DeleteNode.PARTS.stream().map(ControllerOutput::removal))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override

@@ -1,29 +1,23 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.ExposureSettings;
 import dev.covey.model.cluster.StableAddress;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.elastic.ElasticKinds;
-import dev.covey.model.elastic.LoadBalancerSpec;
 import dev.covey.model.net.VirtualIp;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.NodeAddress;
 import dev.covey.wire.v1.Register;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,15 +40,10 @@ public final class NodeAddresses implements DispatchFeature {
     private static final Duration PAUSE_PER_ADDRESS = Duration.ofMillis(500);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
-    /** Names further ports that a node opens to everybody. */
-    @FunctionalInterface
-    public interface PublicPorts {
-        Collection<Integer> of(Resources resources, Resource<NodeSpec, NodeStatus> node);
-    }
-
     private final DispatchContext context;
-    private final PublicPorts furtherPorts;
-    private final List<Kind> dependents;
+    private final List<PublicPorts> sources = new ArrayList<>();
+    private final List<Kind> inputs = new ArrayList<>(List.of(CoreKinds.NODE, CoreKinds.CLUSTER));
+    private final List<Kind> dependents = new ArrayList<>();
 
     /** Null while no assignment has asked for the list since it changed. */
     private @Nullable List<NodeAddress> current;
@@ -63,21 +51,26 @@ public final class NodeAddresses implements DispatchFeature {
     private boolean outdated;
     private long notBefore = Long.MIN_VALUE;
 
-    /**
-     * Creates the list. It adds no watch, because the kinds that it reads are watched for their own sake.
-     *
-     * @param dependents the kinds whose assignments are rebuilt when the list changes
-     */
-    public NodeAddresses(DispatchContext context, List<Kind> dependents, PublicPorts furtherPorts) {
-        this.furtherPorts = furtherPorts;
+    /** Creates the list. It adds no watch, because the kinds that it reads are watched for their own sake. */
+    public NodeAddresses(DispatchContext context) {
         this.context = context;
-        this.dependents = List.copyOf(dependents);
+    }
+
+    /** Adds the ports of a product. Call it before the dispatcher starts. */
+    public void add(PublicPorts ports) {
+        sources.add(ports);
+        inputs.addAll(ports.inputs());
+    }
+
+    /** Has the assignments of a kind rebuilt whenever the list changes. Call it before the dispatcher starts. */
+    public void addDependent(Kind kind) {
+        dependents.add(kind);
     }
 
     /** Returns the addresses, ordered by host. */
     public List<NodeAddress> current() {
         if (current == null) {
-            current = of(context.resources(), furtherPorts);
+            current = of(context.resources(), sources);
         }
         return current;
     }
@@ -89,7 +82,7 @@ public final class NodeAddresses implements DispatchFeature {
 
     @Override
     public void changed(Resources resources, List<String> rows) {
-        if (rows.stream().anyMatch(NodeAddresses::dependOn)) {
+        if (rows.stream().anyMatch(row -> inputs.stream().anyMatch(kind -> row.startsWith(Key.specPrefix(kind))))) {
             refresh();
         }
     }
@@ -103,7 +96,7 @@ public final class NodeAddresses implements DispatchFeature {
     @Override
     public void received(AgentSession session, FromAgent message) {
         if (message.getReport().getItemsList().stream()
-                .anyMatch(item -> item.getKey().startsWith("load-balancer/"))) {
+                .anyMatch(item -> sources.stream().anyMatch(source -> source.dependsOnReport(item.getKey())))) {
             context.reports().then("addresses", this::refresh);
         }
     }
@@ -132,30 +125,17 @@ public final class NodeAddresses implements DispatchFeature {
         }
     }
 
-    /** Returns whether a change of this row can change the list. */
-    private static boolean dependOn(String row) {
-        return Stream.of(
-                        CoreKinds.NODE, VpnKinds.INBOUND, ElasticKinds.LOAD_BALANCER, CoreKinds.CLUSTER, VpnKinds.PANEL)
-                .anyMatch(kind -> row.startsWith(Key.specPrefix(kind)));
-    }
-
     /** Reads the addresses. The public ports are those for subscriptions, inbounds and load balancers. */
-    public static List<NodeAddress> of(Resources resources, PublicPorts furtherPorts) {
+    public static List<NodeAddress> of(Resources resources, List<PublicPorts> sources) {
         Map<String, Set<Integer>> byNode = new HashMap<>();
-        resources
-                .list(VpnKinds.INBOUND)
-                .forEach(each ->
-                        ports(byNode, each.spec().node()).add(each.spec().port()));
         Map<String, Set<Integer>> balancersByNode = new HashMap<>();
         Map<String, Set<Integer>> balancersByHost = new HashMap<>();
-        for (Resource<LoadBalancerSpec, NoStatus> balancer : resources.list(ElasticKinds.LOAD_BALANCER)) {
-            List<Integer> bound = boundPorts(resources, balancer);
-            ports(balancersByNode, balancer.spec().node()).addAll(bound);
-            String floating = balancer.spec().listener().floatingAddress();
-            if (!floating.isEmpty()) {
-                ports(balancersByHost, floating).addAll(bound);
+        sources.stream().flatMap(source -> source.ports(resources)).forEach(open -> {
+            ports(open.ofBalancer() ? balancersByNode : byNode, open.node()).add(open.port());
+            if (!open.floatingAddress().isEmpty()) {
+                ports(balancersByHost, open.floatingAddress()).add(open.port());
             }
-        }
+        });
         Optional<String> virtualIp = resources
                 .ownCluster()
                 .flatMap(cluster -> cluster.spec().address())
@@ -166,7 +146,7 @@ public final class NodeAddresses implements DispatchFeature {
         for (Resource<NodeSpec, NodeStatus> node : resources.list(CoreKinds.NODE)) {
             Set<Integer> open = ports(byNode, node.id());
             open.add(node.spec().ports().https());
-            open.addAll(furtherPorts.of(resources, node));
+
             if (exposure.needsSubscriptionPort(node.spec())) {
                 open.add(exposure.subscriptionPort());
             }
@@ -184,14 +164,6 @@ public final class NodeAddresses implements DispatchFeature {
                         .addAllBalancerPorts(ports(balancersByHost, each.getKey()))
                         .build())
                 .toList();
-    }
-
-    /** An operator chooses a load balancer's ports, and could name one that the worker's SSH server has. */
-    private static List<Integer> boundPorts(Resources resources, Resource<LoadBalancerSpec, NoStatus> balancer) {
-        List<Integer> bound = ObservedBalancer.of(resources.view(), balancer.id())
-                .map(ObservedBalancer::ports)
-                .orElse(List.of());
-        return balancer.spec().ports().stream().filter(bound::contains).toList();
     }
 
     private static Set<Integer> ports(Map<String, Set<Integer>> all, String key) {

@@ -2,8 +2,12 @@ package dev.covey.master.cluster.membership;
 
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.RoleAssignment;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -42,12 +46,14 @@ final class RoleAssignmentSender {
     /** Builds a node's role assignment. Only current and recent masters are looked up in Raft. */
     private RoleAssignment of(AgentSession session) {
         String node = session.node();
-        boolean master = context.member(node).filter(n -> n.spec().master()).isPresent();
+        Optional<NodeSpec> spec = context.member(node).map(Resource::spec);
+        boolean master = spec.filter(NodeSpec::master).isPresent();
         RoleAssignment last = sent(session).last;
         boolean was = last == null || last.getMember();
         return RoleAssignment.newBuilder()
                 .setMaster(master)
                 .setMember((master || was) && group.test(node))
+                .addAllPurposes(spec.map(NodeSpec::servedPurposes).orElse(List.of()))
                 .build();
     }
 

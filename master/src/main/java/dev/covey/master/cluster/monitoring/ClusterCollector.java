@@ -9,22 +9,15 @@ import dev.covey.master.cluster.firewall.StoredFirewall;
 import dev.covey.master.cluster.fleet.LinkOfClusterView;
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
 import dev.covey.master.cluster.notifications.NotificationController;
-import dev.covey.master.elastic.domains.DomainView;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.metrics.MetricsPage;
 import dev.covey.master.platform.version.FeatureLevel;
-import dev.covey.master.vpn.inbounds.InboundView;
-import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationStatus;
-import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.json.EnumNames;
-import dev.covey.model.vpn.VpnKinds;
-import dev.covey.runtime.keyspace.Bytes;
-import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
@@ -46,12 +39,13 @@ public record ClusterCollector(MetricsPage page, ViewContext views, LinkedCluste
         operations(resources);
         linkedClusters(resources);
         for (Kind kind : KindCatalog.ALL) {
-            page.add("covey_resources", "Stored resources.", count(resources.view(), kind), "kind", kind.plural());
+            page.add(
+                    "covey_resources",
+                    "Stored resources.",
+                    MetricsSource.count(resources.view(), kind),
+                    "kind",
+                    kind.plural());
         }
-    }
-
-    public static int count(StoreView view, Kind kind) {
-        return view.keys().list(KeyRange.prefix(Bytes.of(Key.specPrefix(kind)))).size();
     }
 
     private void status(ClusterStatus stored) {
@@ -103,24 +97,7 @@ public record ClusterCollector(MetricsPage page, ViewContext views, LinkedCluste
         PublicCertificate.of(resources.view())
                 .ifPresent(held -> ends.put(
                         List.of("acme", ""), held.certificate().getNotAfter().toInstant()));
-        for (var domain : resources.list(ElasticKinds.DOMAIN)) {
-            DomainView.of(domain, domain.spec(), views)
-                    .expiresAt()
-                    .ifPresent(end -> ends.put(List.of("domain", domain.name()), end));
-        }
-        for (var inbound : resources.list(VpnKinds.INBOUND)) {
-            InboundView.of(inbound, inbound.spec(), views)
-                    .certificateExpiresAt()
-                    .ifPresent(end -> ends.put(List.of("inbound", inbound.name()), end));
-        }
-        ends.forEach((key, end) -> page.add(
-                "covey_certificate_expiry_timestamp_seconds",
-                "When a certificate expires.",
-                end.getEpochSecond(),
-                "use",
-                key.getFirst(),
-                "name",
-                key.getLast()));
+        ends.forEach((key, end) -> MetricsSource.addExpiry(page, key.getFirst(), key.getLast(), end));
     }
 
     private void backups(BackupHistory backups) {

@@ -1,16 +1,13 @@
 package dev.covey.master.cluster.monitoring;
 
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
-import dev.covey.master.elastic.ElasticCollector;
-import dev.covey.master.guests.GuestCollector;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.master.platform.metrics.MetricsPage;
-import dev.covey.master.vpn.UserStateCounts;
-import dev.covey.master.vpn.VpnCollector;
 import dev.covey.runtime.store.StoreView;
+import java.util.List;
 
 /**
  * Exports a master's metrics in Prometheus format. Only the active master adds those of the cluster, so that each has
@@ -21,15 +18,20 @@ public final class MasterMetricsExporter {
     private final LiveState live;
     private final LinkedClusterCache linked;
     private final RequestStatistics requests;
-    private final UserStateCounts users = new UserStateCounts();
+    private final List<MetricsSource> products;
 
     /** Creates an exporter, which does nothing between scrapes. */
     public MasterMetricsExporter(
-            StoreReader reader, LiveState live, LinkedClusterCache linked, RequestStatistics requests) {
+            StoreReader reader,
+            LiveState live,
+            LinkedClusterCache linked,
+            RequestStatistics requests,
+            List<MetricsSource> products) {
         this.reader = reader;
         this.live = live;
         this.linked = linked;
         this.requests = requests;
+        this.products = products;
     }
 
     /** Returns the metrics in the text format. */
@@ -43,9 +45,7 @@ public final class MasterMetricsExporter {
         if (active) {
             new ClusterCollector(page, views, linked).collect();
             new NodeCollector(page, views).collect();
-            new VpnCollector(page, views, users).collect();
-            new GuestCollector(page, views).collect();
-            new ElasticCollector(page, views).collect();
+            products.forEach(product -> product.collect(page, views));
         }
         return page.render();
     }

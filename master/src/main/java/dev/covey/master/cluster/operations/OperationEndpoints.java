@@ -32,7 +32,10 @@ public record OperationEndpoints(
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(CoreKinds.OPERATION, OperationView.class)
+                ResourceKind.of(
+                                CoreKinds.OPERATION,
+                                OperationView.class,
+                                (resource, spec, _) -> OperationView.of(resource, spec))
                         .writtenBy(AccessLevel.OPERATOR)
                         .write("cancel", "Cancels an operation.", write -> new CancelOperation(write.target())),
                 ApiEndpoint.writes(

@@ -3,7 +3,6 @@ package dev.covey.master.cluster.recovery;
 import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.membership.masters.AddMaster;
-import dev.covey.master.vpn.users.UserKind;
 import dev.covey.model.Epoch;
 import dev.covey.model.PluralForms;
 import dev.covey.model.cluster.AuditSpec;
@@ -17,6 +16,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.PreparedTransaction;
 import dev.covey.runtime.store.StoreIncarnation;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -26,8 +26,15 @@ import java.util.stream.Collectors;
  * @param cause the audit's word for what was done
  * @param event the same as the reason of an event
  * @param source what the epoch began with, for people
+ * @param products adds the rows that the products need in a new epoch
  */
-public record NewEpoch(RecoveryRecord recovery, String cause, String event, String source, IdGenerator ids) {
+public record NewEpoch(
+        RecoveryRecord recovery,
+        String cause,
+        String event,
+        String source,
+        IdGenerator ids,
+        Consumer<TransactionBuilder> products) {
 
     private static final int LONGEST = 400;
 
@@ -38,7 +45,7 @@ public record NewEpoch(RecoveryRecord recovery, String cause, String event, Stri
         TransactionBuilder builder = withRecoveryEvent(resources);
         builder.put(FormerMasters.of(resources, recovery.at()).put());
         for (RecoveryRecord.Lost lost : recovery.lost()) {
-            DeleteNode.inbounds(resources, lost.id()).forEach(builder::delete);
+            DeleteNode.parts(resources, lost.id()).forEach(builder::delete);
             resources.get(CoreKinds.NODE, lost.id()).ifPresent(builder::delete);
         }
         // The survivor has the only vote, even if it was an observer.
@@ -59,7 +66,7 @@ public record NewEpoch(RecoveryRecord recovery, String cause, String event, Stri
         String without = names.isEmpty() ? "" : " without " + all + ". What only they had is lost";
         TransactionBuilder builder = new TransactionBuilder(current.view());
         builder.put(recovery.put());
-        UserKind.skipUserNumbers(builder);
+        products.accept(builder);
         builder.audit(
                 TimeOrderedIds.id(recovery.at(), ids),
                 recovery.at(),

@@ -3,6 +3,8 @@ package dev.covey.master.cluster.settings;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.cluster.exposure.ExposureChange;
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
+import dev.covey.master.cluster.fleet.LinkedClusterCache;
 import dev.covey.master.cluster.watch.WatchStreams;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
@@ -17,11 +19,13 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.Kind;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.FailoverSettings;
+import dev.covey.model.cluster.access.ResellerVisible;
 import dev.covey.model.cluster.access.TokenScope;
-import dev.covey.model.vpn.VpnKinds;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -41,17 +45,31 @@ public final class ClusterEndpoints {
     private final CommandExecutor executor;
     private final KindEndpoints kinds;
     private final ListHandler lists;
+    private final List<FirewallSource> sources;
+    private final LinkedClusterCache linked;
 
     /** Creates the endpoints. */
-    public ClusterEndpoints(CommandExecutor executor, KindEndpoints kinds, ListHandler lists) {
+    public ClusterEndpoints(
+            CommandExecutor executor,
+            KindEndpoints kinds,
+            ListHandler lists,
+            List<FirewallSource> sources,
+            LinkedClusterCache linked) {
         this.executor = executor;
         this.kinds = kinds;
         this.lists = lists;
+        this.sources = sources;
+        this.linked = linked;
     }
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        var clusters = ClusterKind.declare();
+        var clusters = ResourceKind.of(
+                        CoreKinds.CLUSTER,
+                        ClusterView.class,
+                        (resource, spec, views) -> ClusterView.of(resource, spec, views, linked.of(resource.id())))
+                .at("/v1/clusters", "{name}/{id}")
+                .live();
         return kinds.perRequest(
                 clusters,
                 call -> {
@@ -107,7 +125,8 @@ public final class ClusterEndpoints {
                         body.subscriptionPort(),
                         body.consoleNetworks(),
                         body.trustedProxies(),
-                        ExposureChange.addressesOf(call, executor.reader().local())),
+                        ExposureChange.addressesOf(call, executor.reader().local()),
+                        sources),
                 body::applyTo);
         return executor.change(call, change);
     }
@@ -120,7 +139,7 @@ public final class ClusterEndpoints {
             watched.removeIf(ACCOUNTS::contains);
         }
         if (call.caller().actor().isReseller()) {
-            watched.retainAll(List.of(VpnKinds.USER, VpnKinds.PLAN, VpnKinds.ROUTE));
+            watched.retainAll(KindCatalog.implementing(ResellerVisible.class));
             metrics = false;
         }
         return lists.watch(call, watched, metrics);
@@ -153,7 +172,7 @@ public final class ClusterEndpoints {
      * @param trustedProxies The networks of proxies whose X-Forwarded-For header names the client.
      * @param labels Labels to set; null removes one.
      */
-    record UpdateOwnClusterRequest(
+    public record UpdateOwnClusterRequest(
             Optional<String> name,
             Optional<String> profileTitle,
             Optional<String> supportUrl,

@@ -10,8 +10,6 @@ import dev.covey.master.cluster.fleet.LinkedClusterHealth;
 import dev.covey.master.cluster.fleet.LinkedClusterSnapshot;
 import dev.covey.master.cluster.notifications.MailView;
 import dev.covey.master.cluster.notifications.WebhookView;
-import dev.covey.master.elastic.clusters.ElasticView;
-import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.capacity.StoreCapacity;
@@ -25,10 +23,8 @@ import dev.covey.model.cluster.ClusterTombstone;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.ExposureSettings;
 import dev.covey.model.cluster.FailoverSettings;
-import dev.covey.model.cluster.LinkedClusterSpec;
 import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.cluster.RemoteCluster;
-import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
@@ -87,7 +83,10 @@ public record ClusterView(
         @OmittedIfEmpty Optional<DatabaseView> database,
         @OmittedIfEmpty Optional<LinkOfClusterView> link,
         @OmittedIfEmpty Optional<DeletionView> deletion,
-        @OmittedIfEmpty Optional<ElasticView> elastic) {
+        @OmittedIfEmpty Optional<Workload> elastic) {
+    /** What a product shows about a cluster that is a workload of this one. */
+    public interface Workload {}
+
     /**
      * The deletion of a cluster.
      *
@@ -119,17 +118,34 @@ public record ClusterView(
      */
     public static ClusterView of(
             Resource<?, ?> resource, ClusterSpec spec, ViewContext context, Optional<LinkedClusterHealth> health) {
+        Summary summary =
+                spec.remote().map(remote -> summarize(remote, health)).orElseGet(() -> summarize(resource, context));
+        return of(resource, spec, context, health, summary, Optional.empty());
+    }
+
+    /** Builds the view of a cluster that is a workload of this one, with the number of its healthy instances. */
+    public static ClusterView ofWorkload(
+            Resource<?, ?> resource,
+            ClusterSpec spec,
+            ViewContext context,
+            ClusterStatus status,
+            int healthy,
+            Workload workload) {
+        var summary = new Summary(status, new LinkedClusterSnapshot.Counts(0, healthy, 0, 0, 0, 0));
+        return of(resource, spec, context, Optional.empty(), summary, Optional.of(workload));
+    }
+
+    private static ClusterView of(
+            Resource<?, ?> resource,
+            ClusterSpec spec,
+            ViewContext context,
+            Optional<LinkedClusterHealth> health,
+            Summary summary,
+            Optional<Workload> workload) {
         boolean self = spec instanceof OwnClusterSpec;
         OwnClusterSpec settings = spec instanceof OwnClusterSpec own ? own : OwnClusterSpec.initial("");
         StoreView view = context.resources().view();
-        Optional<ElasticState> state = ElasticSpec.of(spec)
-                .map(elastic -> ElasticState.of(view, resource.id())
-                        .orElseGet(() -> ElasticState.first(elastic.scale().least())));
-        Summary summary = switch (spec) {
-            case OwnClusterSpec _ -> summarize(resource, context);
-            case LinkedClusterSpec _ -> summarize(spec.remote().orElseThrow(), health);
-            default -> summarize(state.orElseThrow());
-        };
+
         Optional<ClusterTombstone> tombstone =
                 self ? DeletionRecord.committed(view) : spec.remote().flatMap(RemoteCluster::tombstone);
         Optional<ExposureSettings> exposure =
@@ -169,8 +185,7 @@ public record ClusterView(
                 StoreCapacity.of(view).filter(_ -> self).map(capacity -> DatabaseView.of(capacity, view)),
                 spec.remote().map(remote -> LinkOfClusterView.of(remote, health)),
                 tombstone.map(deleted -> new DeletionView(deleted, deleted.restoreCommand())),
-                ElasticSpec.of(spec)
-                        .map(elastic -> ElasticView.of(resource.id(), elastic, state.orElseThrow(), context)));
+                workload);
     }
 
     private static Summary summarize(RemoteCluster remote, Optional<LinkedClusterHealth> health) {
@@ -179,10 +194,6 @@ public record ClusterView(
                 health.flatMap(LinkedClusterHealth::last)
                         .map(LinkedClusterSnapshot::counts)
                         .orElse(LinkedClusterSnapshot.Counts.NONE));
-    }
-
-    private static Summary summarize(ElasticState state) {
-        return new Summary(state.status(), new LinkedClusterSnapshot.Counts(0, state.healthy(), 0, 0, 0, 0));
     }
 
     private static Summary summarize(Resource<?, ?> resource, ViewContext context) {

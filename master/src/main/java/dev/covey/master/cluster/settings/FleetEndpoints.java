@@ -5,8 +5,6 @@ import dev.covey.master.cluster.exposure.ExposureChange;
 import dev.covey.master.cluster.fleet.ClusterLinkHandler;
 import dev.covey.master.cluster.fleet.UnlinkCluster;
 import dev.covey.master.cluster.membership.join.SshConnectHandler;
-import dev.covey.master.elastic.clusters.ElasticClusterHandler;
-import dev.covey.master.elastic.settings.ElasticClusterInput;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -15,7 +13,6 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.LinkedClusterForwarder;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
@@ -28,7 +25,6 @@ import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.ClusterTombstone;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
-import dev.covey.model.elastic.ElasticSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +32,17 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
-/** REST endpoints for creating, updating and deleting linked and elastic clusters. */
+/** REST endpoints for creating, updating and deleting linked clusters. A product may extend them to other variants. */
 public final class FleetEndpoints {
 
     private static final String TAG = "clusters";
-    private static final String ALL = "/v1/clusters";
-    private static final String ONE = ALL + "/{name}/{id}";
+
+    /** The path of the collection. */
+    public static final String ALL = "/v1/clusters";
+
+    /** The path of one cluster. */
+    public static final String ONE = ALL + "/{name}/{id}";
+
     private static final QueryParameter UNLINK =
             QueryParameter.flag("unlink", "Leaves a linked cluster running, and archives it here.");
     private static final QueryParameter FORGET =
@@ -53,20 +54,17 @@ public final class FleetEndpoints {
     private final ClusterLinkHandler handler;
     private final LinkedClusterForwarder forwarder;
     private final SshConnectHandler connectHandler;
-    private final ElasticClusterHandler elastic;
 
     /** Creates the endpoints. */
     public FleetEndpoints(
             CommandExecutor executor,
             ClusterLinkHandler handler,
             LinkedClusterForwarder forwarder,
-            SshConnectHandler connectHandler,
-            ElasticClusterHandler elastic) {
+            SshConnectHandler connectHandler) {
         this.executor = executor;
         this.handler = handler;
         this.forwarder = forwarder;
         this.connectHandler = connectHandler;
-        this.elastic = elastic;
     }
 
     /** Returns the endpoints. */
@@ -78,10 +76,8 @@ public final class FleetEndpoints {
                         AccessLevel.OPERATOR,
                         new EndpointDoc(
                                 TAG,
-                                "Creates an elastic cluster (image), links an existing cluster"
-                                        + " (link), or creates a cluster on a server over SSH"
-                                        + " (server).",
-                                EndpointDoc.Payload.of(CreateClusterRequest.class),
+                                "Links an existing cluster (link), or creates a cluster on a server over SSH (server).",
+                                EndpointDoc.Payload.of(AddClusterRequest.class),
                                 202,
                                 EndpointDoc.Payload.of(OperationView.class)),
                         this::add),
@@ -91,25 +87,11 @@ public final class FleetEndpoints {
                         AccessLevel.OPERATOR,
                         EndpointDoc.takes(
                                         TAG,
-                                        "Updates an elastic cluster, or the name and labels of a linked"
-                                                + " one. Returns 202 and an operation if the change starts a"
-                                                + " rollout.",
-                                        UpdateClusterRequest.class,
+                                        "Updates the name and labels of a linked cluster.",
+                                        UpdateLinkedClusterRequest.class,
                                         ClusterView.class)
-                                .conditional()
-                                .orOperation(),
+                                .conditional(),
                         this::change),
-                ApiEndpoint.queries(
-                        ONE + ":simulate",
-                        AccessLevel.VIEWER,
-                        new EndpointDoc(
-                                TAG,
-                                "Simulates autoscaling of an elastic cluster under a given load,"
-                                        + " optionally with different settings.",
-                                EndpointDoc.Payload.of(ElasticClusterHandler.SimulateScalingRequest.class),
-                                200,
-                                EndpointDoc.Payload.of(ElasticClusterHandler.SimulationView.class)),
-                        this::simulate),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":password",
@@ -124,9 +106,7 @@ public final class FleetEndpoints {
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.OPERATOR,
-                        EndpointDoc.noContent(
-                                        TAG,
-                                        "Deletes an elastic cluster, or asks a linked cluster to delete itself (202 and its operation).")
+                        EndpointDoc.noContent(TAG, "Asks a linked cluster to delete itself (202 and its operation).")
                                 .with(UNLINK, FORGET, FORCE)
                                 .conditional()
                                 .orOperation(),
@@ -135,26 +115,13 @@ public final class FleetEndpoints {
 
     private ApiResponse add(ApiCall call) {
         ObjectNode body = call.request().json();
-        if (body.has("image")) {
-            return elastic.create(call);
-        }
 
         call.caller().actor().require(AccessRole.ADMIN);
         return body.has("server") ? connectHandler.bootstrapCluster(call) : handler.link(call);
     }
 
-    private boolean isElastic(ApiCall call) {
-        return ElasticSpec.of(executor.reader()
-                        .local()
-                        .require(CoreKinds.CLUSTER, id(call))
-                        .spec())
-                .isPresent();
-    }
-
     private ApiResponse change(ApiCall call) {
-        if (isElastic(call)) {
-            return elastic.change(call, id(call));
-        }
+
         call.caller().actor().require(AccessRole.ADMIN);
         var body = call.body(UpdateLinkedClusterRequest.class);
         ChangeCluster change = new ChangeCluster(
@@ -175,9 +142,7 @@ public final class FleetEndpoints {
     }
 
     private ApiResponse delete(ApiCall call) {
-        if (isElastic(call)) {
-            return elastic.delete(call, executor.reader().local().require(CoreKinds.CLUSTER, id(call)));
-        }
+
         call.caller().actor().require(AccessRole.ADMIN);
         boolean forget = FORGET.isSet(call);
         if (!forget && !UNLINK.isSet(call)) {
@@ -187,13 +152,6 @@ public final class FleetEndpoints {
             return ApiResponse.json(plan(executor.reader().local().require(CoreKinds.CLUSTER, id(call)), forget));
         }
         return executor.finish(call, new UnlinkCluster(id(call), call.ifMatch(), forget));
-    }
-
-    private ApiResponse simulate(ApiCall call) {
-        if (!isElastic(call)) {
-            throw CommandPreconditions.conflict("not_elastic", "This cluster is not elastic.");
-        }
-        return elastic.simulate(call, executor.reader().local().require(CoreKinds.CLUSTER, id(call)));
     }
 
     private static PlanView plan(Resource<ClusterSpec, ClusterStatus> cluster, boolean forget) {
@@ -211,7 +169,8 @@ public final class FleetEndpoints {
         return PlanView.deletion(forget ? List.of(cluster) : List.of(), effects);
     }
 
-    private static String id(ApiCall call) {
+    /** Returns the id of the cluster in the path of a call. */
+    public static String id(ApiCall call) {
         refuseAlias(call);
         return call.variable("id");
     }
@@ -226,22 +185,9 @@ public final class FleetEndpoints {
     /** The request to update the linked cluster. */
     record UpdateLinkedClusterRequest(Optional<String> name, Map<String, Optional<String>> labels) {}
 
-    /** Documents the three ways to add a cluster: with an image, a server or a link. */
+    /** Documents the two ways to add a cluster: with a server or a link. */
     @MergePatch
-    record CreateClusterRequest(
-            @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
-            @JsonUnwrapped ElasticClusterInput settings,
+    record AddClusterRequest(
             @JsonUnwrapped SshConnectHandler.ConnectClusterRequest connect,
             @JsonUnwrapped ClusterLinkHandler.LinkClusterRequest linked) {}
-
-    /**
-     * Documents the fields that can change on any kind of cluster.
-     *
-     * @param rolloutOverride Changes to rollout that hold only for the roll-out of this version of an elastic cluster.
-     */
-    record UpdateClusterRequest(
-            @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
-            @JsonUnwrapped ElasticClusterInput settings,
-            Optional<ElasticClusterInput.RolloutInput> rolloutOverride,
-            @JsonUnwrapped ClusterEndpoints.UpdateOwnClusterRequest own) {}
 }

@@ -5,9 +5,8 @@ import dev.covey.master.cluster.certificates.CertificateWarnings;
 import dev.covey.master.cluster.certificates.acme.PublicOrderHistory;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.cluster.membership.RivalIncarnation;
-import dev.covey.master.guests.instances.status.OwnDiskSearch;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.capacity.StoreCapacity;
-import dev.covey.master.vpn.InboundProblems;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterStatus;
@@ -19,11 +18,7 @@ import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.storage.VolumeSpec;
-import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.model.json.EnumNames;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -38,9 +33,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Computes this cluster's overall state and warnings. Uses a single key. */
@@ -50,10 +45,12 @@ public final class ClusterController implements Controller {
 
     private final LeaderHealth health;
     private final LinkMonitor links = new LinkMonitor();
+    private final NodeWorkloads workloads;
 
     /** Creates the controller with the active master's quorum and clock state. */
-    public ClusterController(LeaderHealth health) {
+    public ClusterController(LeaderHealth health, NodeWorkloads workloads) {
         this.health = health;
+        this.workloads = workloads;
     }
 
     @Override
@@ -63,12 +60,14 @@ public final class ClusterController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(
-                Key.specPrefix(CoreKinds.CLUSTER),
-                Key.statusPrefix(VpnKinds.INBOUND),
-                Key.specPrefix(CoreKinds.NODE),
-                Key.statusPrefix(CoreKinds.NODE),
-                ObservedNode.PREFIX);
+        return Stream.concat(
+                        Stream.of(
+                                Key.specPrefix(CoreKinds.CLUSTER),
+                                Key.specPrefix(CoreKinds.NODE),
+                                Key.statusPrefix(CoreKinds.NODE),
+                                ObservedNode.PREFIX),
+                        workloads.ask(product -> product.healthInputs().stream()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
@@ -112,8 +111,7 @@ public final class ClusterController implements Controller {
         warnings.addAll(ClusterWarnings.of(PublicOrderHistory.of(untracked)));
         warnings.addAll(CertificateWarnings.all(context.untrackedView()));
         RivalIncarnation.warning(context.untrackedView(), context.time()).ifPresent(warnings::add);
-        InboundProblems inbounds = new InboundProblems(untracked.list(VpnKinds.INBOUND));
-        inbounds.warning().ifPresent(warnings::add);
+        workloads.ask(product -> product.warnings(untracked).stream()).forEach(warnings::add);
         Optional<StoreCapacity> capacity = CapacityMonitor.smallest(nodes, context.untrackedView());
         capacity.flatMap(smallest -> CapacityMonitor.warning(smallest, context.untrackedView(), known))
                 .ifPresent(warnings::add);
@@ -122,10 +120,9 @@ public final class ClusterController implements Controller {
                 .orElseGet(() -> computeStatus(
                         nodes,
                         degradedNode(nodes, context.untrackedView())
-                                .or(inbounds::degradation)
-                                .or(() -> volumesIn(VolumeStatus.State.BLOCKED, untracked))
-                                .or(() -> OwnDiskSearch.whyDegraded(untracked))
-                                .or(() -> volumesIn(VolumeStatus.State.DEGRADED, untracked)),
+                                .or(() -> workloads
+                                        .ask(product -> product.degradation(untracked).stream())
+                                        .findFirst()),
                         warnings));
         TransactionBuilder builder = context.newTransaction();
         builder.status(cluster.key(), now);
@@ -189,24 +186,6 @@ public final class ClusterController implements Controller {
 
     private static boolean hasFullDisk(ObservedNode node) {
         return node.alerts().stream().anyMatch(alert -> alert.cause() == HostAlert.Cause.DISK_FULL);
-    }
-
-    /** Names a volume in a state that needs an administrator. */
-    private static Optional<String> volumesIn(VolumeStatus.State state, Resources resources) {
-        List<Resource<VolumeSpec, VolumeStatus>> degraded = resources.list(GuestKinds.VOLUME).stream()
-                .filter(volume -> volume.status()
-                        .filter(status -> status.state() == state)
-                        .isPresent())
-                .toList();
-        String verb = degraded.size() == 1 ? "is" : "and %d more are".formatted(degraded.size() - 1);
-        return degraded.stream()
-                .findFirst()
-                .map(first -> "Volume '%s' %s %s. %s"
-                        .formatted(
-                                first.name(),
-                                verb,
-                                state.name().toLowerCase(Locale.ROOT),
-                                first.status().orElseThrow().why()));
     }
 
     private static ClusterStatus computeStatus(

@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.VpnKinds;
@@ -41,6 +42,8 @@ record DateRewind(Instant to, Duration by, long revision) {
     /** Specs, statuses, and the rows of controllers and agents. */
     private static final List<String> STATE = List.of("r/", "s/", "e/", "o/", "firewall/");
 
+    private static final List<Kind> NUMEROUS = KindCatalog.with(Kind.Trait.NUMEROUS);
+
     private static final String DEADLINE = "expiresAt";
 
     /** The rest of a spec is the user's text, even if it looks like a date. */
@@ -68,7 +71,8 @@ record DateRewind(Instant to, Duration by, long revision) {
                         // A certificate's dates are facts.
                         .filter(row -> !row.key().startsWith(ObservedCertificates.PREFIX))
                         // These are many, and the limit controller rewrites those that matter.
-                        .filter(row -> !row.key().startsWith(Key.statusPrefix(VpnKinds.USER))),
+                        .filter(row ->
+                                NUMEROUS.stream().noneMatch(kind -> row.key().startsWith(Key.statusPrefix(kind)))),
                 now,
                 STATE_BATCH);
     }

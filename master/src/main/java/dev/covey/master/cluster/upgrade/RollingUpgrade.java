@@ -10,8 +10,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.vpn.InboundStatus;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
@@ -150,7 +148,7 @@ final class RollingUpgrade {
         if (step.node().equals(quorum.view().self())) {
             handOver(step);
         }
-        Set<String> failedBefore = failedInbounds(step);
+        Set<String> failedBefore = failedWorkloads(step);
         context.log("restarting '%s' with Covey %s".formatted(step.name(), target.version()));
         await(
                 step,
@@ -167,19 +165,15 @@ final class RollingUpgrade {
                         .filter(view -> view.member(step.node()).isEmpty() || quorum.caughtUp(step.node())));
         await(
                 step,
-                "serve its inbounds again",
+                "serve its workloads again",
                 Duration.ofSeconds(target.timeoutSeconds()),
-                () -> Optional.of(failedInbounds(step)).filter(failedBefore::containsAll));
+                () -> Optional.of(failedWorkloads(step)).filter(failedBefore::containsAll));
         context.log("'%s' is healthy".formatted(step.name()));
     }
 
-    private Set<String> failedInbounds(Step step) {
-        return context.resources().list(VpnKinds.INBOUND).stream()
-                .filter(inbound -> inbound.spec().node().equals(step.node()))
-                .filter(inbound -> inbound.status()
-                        .filter(status -> status.state() == InboundStatus.State.FAILED)
-                        .isPresent())
-                .map(Resource::id)
+    private Set<String> failedWorkloads(Step step) {
+        return job.workloads()
+                .ask(product -> product.failedOn(context.resources(), step.node()))
                 .collect(Collectors.toSet());
     }
 

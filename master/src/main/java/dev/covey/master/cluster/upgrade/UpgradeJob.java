@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.upgrade;
 
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.runtime.quorum.QuorumMembership;
@@ -11,7 +12,12 @@ import java.util.List;
  * Runs a rolling upgrade. Progress is read from the nodes and not stored, so the next active master resumes the job by
  * running it again.
  */
-public record UpgradeJob(NodeUpgradeClient nodes, ReleaseRepository releases, QuorumMembership quorum, Clock clock)
+public record UpgradeJob(
+        NodeUpgradeClient nodes,
+        ReleaseRepository releases,
+        QuorumMembership quorum,
+        Clock clock,
+        NodeWorkloads workloads)
         implements OperationJob {
     static final String TYPE = "upgrade";
     static final String DISTRIBUTE = "Distribute the package";

@@ -1,6 +1,7 @@
 package dev.covey.master.cluster.watch;
 
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
+import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.platform.api.EventStreamSource;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.QuorumState;
@@ -16,7 +17,6 @@ import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
@@ -26,11 +26,14 @@ import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sends resource changes to one watch client as server-sent events, on the request's thread. */
 final class WatchStream {
@@ -47,6 +50,7 @@ final class WatchStream {
     private final EventStreamSource.Options options;
     private final SseWriter sse;
     private final Clock clock;
+    private List<Function<WatchedChange, Stream<Key>>> affected = List.of();
     private long seconds;
     private long begun;
     private Roles roles;
@@ -81,22 +85,20 @@ final class WatchStream {
         this.seenLinkedChanges = linkedClusters.changes();
     }
 
-    void run(Map<Long, String> userIds) throws IOException {
+    void run(List<WatchRule> rules) throws IOException {
         Resources start = reader.local();
-        AffectedResources affected = new AffectedResources(options.kinds(), cluster(start), userIds);
+
         long after = options.after().orElse(start.view().revision());
         if (after > start.view().revision()) {
             resync();
             return;
         }
-        if (options.kinds().contains(VpnKinds.USER)) {
-            start.stream(VpnKinds.USER).forEach(user -> affected.user(user.id(), user.spec()));
-        }
+        affected = rules.stream().map(rule -> rule.open(options.kinds(), start)).toList();
         try (RowChangeQueue changes = new RowChangeQueue(store, after)) {
             if (options.after().isEmpty()) {
                 sendInitialState(start);
             }
-            follow(changes, affected);
+            follow(changes);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -125,7 +127,7 @@ final class WatchStream {
                 .iterator();
     }
 
-    private void follow(RowChangeQueue changes, AffectedResources affected) throws IOException, InterruptedException {
+    private void follow(RowChangeQueue changes) throws IOException, InterruptedException {
         begun = clock.nanos();
         while (true) {
             RowChangeQueue.ChangeBatch batch = changes.take(SECOND);
@@ -134,7 +136,7 @@ final class WatchStream {
                 return;
             }
             if (!batch.rows().isEmpty()) {
-                changed(batch, affected);
+                changed(batch);
             }
             tick(batch.revision());
             // This ends the stream of a caller who has lost access.
@@ -142,11 +144,11 @@ final class WatchStream {
         }
     }
 
-    private void changed(RowChangeQueue.ChangeBatch batch, AffectedResources affected) throws IOException {
+    private void changed(RowChangeQueue.ChangeBatch batch) throws IOException {
         Resources current = reader.local();
         ViewContext views = new ViewContext(current, live);
         Map<String, List<RowChange>> rows = batch.rows().stream().collect(Collectors.groupingBy(RowChange::key));
-        for (Key key : affected.by(batch.rows(), current)) {
+        for (Key key : affectedBy(batch.rows(), current)) {
             Optional<? extends Resource<?, ?>> resource = current.get(key).filter(options.scope());
             if (resource.isPresent()) {
                 sse.send(name(key.kind(), "put"), batch.revision(), views.of(resource.get()));
@@ -236,7 +238,17 @@ final class WatchStream {
         return options.prefixed() ? kind.plural() + "." + event : event;
     }
 
-    private static Optional<String> cluster(Resources resources) {
-        return resources.ownCluster().map(Resource::id);
+    /** Returns the keys of the watched resources whose views the changes affect. */
+    private Set<Key> affectedBy(List<RowChange> rows, Resources resources) {
+        Set<Key> keys = new LinkedHashSet<>();
+        for (RowChange row : rows) {
+            var change = new WatchedChange(row, resources);
+            change.ownKey().ifPresent(keys::add);
+            change.clusterIfCounted(CoreKinds.NODE).forEach(keys::add);
+            change.idBelow(UsageMark.PREFIX).ifPresent(node -> keys.add(new Key(CoreKinds.NODE, node)));
+            affected.forEach(rule -> rule.apply(change).forEach(keys::add));
+        }
+        keys.removeIf(key -> !options.kinds().contains(key.kind()));
+        return keys;
     }
 }

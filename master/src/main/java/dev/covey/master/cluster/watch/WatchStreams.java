@@ -12,16 +12,13 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.time.Clock;
-import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /** Opens watch streams for API clients and limits how many are open at once. Thread-safe. */
@@ -35,18 +32,22 @@ public final class WatchStreams implements EventStreamSource {
     private final LinkedClusterCache linkedClusters;
     private final Clock clock;
     private final Semaphore slots = new Semaphore(MAX_STREAMS);
-
-    /** User ids by number. All streams share one index, which is freed when the last of them has ended. */
-    private WeakReference<Map<Long, String>> userIds = new WeakReference<>(null);
+    private final List<WatchRule> rules;
 
     /** Creates a factory of streams that watch the given store. */
     public WatchStreams(
-            Store store, StoreReader reader, LiveState live, LinkedClusterCache linkedClusters, Clock clock) {
+            Store store,
+            StoreReader reader,
+            LiveState live,
+            LinkedClusterCache linkedClusters,
+            Clock clock,
+            List<WatchRule> rules) {
         this.linkedClusters = linkedClusters;
         this.clock = clock;
         this.store = store;
         this.reader = reader;
         this.live = live;
+        this.rules = rules;
     }
 
     /** Returns a streaming response that closes when the client disconnects or loses authorization. */
@@ -58,21 +59,11 @@ public final class WatchStreams implements EventStreamSource {
         }
         return ApiResponse.stream(SseWriter.TYPE, out -> {
             try {
-                new WatchStream(store, reader, live, linkedClusters, clock, options, new SseWriter(out))
-                        .run(options.kinds().contains(VpnKinds.USER) ? userIds() : Map.of());
+                new WatchStream(store, reader, live, linkedClusters, clock, options, new SseWriter(out)).run(rules);
             } finally {
                 slots.release();
             }
         });
-    }
-
-    private synchronized Map<Long, String> userIds() {
-        Map<Long, String> shared = userIds.get();
-        if (shared == null) {
-            shared = new ConcurrentHashMap<>();
-            userIds = new WeakReference<>(shared);
-        }
-        return shared;
     }
 
     /** Parses comma-separated plural kind names; {@code metrics} is left to the caller. */

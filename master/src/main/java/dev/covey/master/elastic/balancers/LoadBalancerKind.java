@@ -13,7 +13,7 @@ public final class LoadBalancerKind {
 
     /** Returns the declaration. */
     public static ResourceKind<LoadBalancerSpec, NoStatus> declare() {
-        return ResourceKind.of(ElasticKinds.LOAD_BALANCER, LoadBalancerView.class)
+        return ResourceKind.of(ElasticKinds.LOAD_BALANCER, LoadBalancerView.class, LoadBalancerView::of)
                 .columns(
                         "Shows the load balancers of elastic clusters.",
                         Column.of("Cluster", "name"),

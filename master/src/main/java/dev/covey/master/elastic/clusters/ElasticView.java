@@ -1,6 +1,7 @@
 package dev.covey.master.elastic.clusters;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.cluster.settings.ClusterView;
 import dev.covey.master.elastic.balancers.ElasticNames;
 import dev.covey.master.elastic.balancers.FailedChecks;
 import dev.covey.master.elastic.balancers.FloatingAddresses;
@@ -100,7 +101,8 @@ public record ElasticView(
         String bastionImage,
         Optional<BastionState> bastion,
         List<DomainState> domains,
-        List<BalancerState> balancers) {
+        List<BalancerState> balancers)
+        implements ClusterView.Workload {
     /** Where the instances run. */
     public enum Provider {
         WORKERS,

@@ -50,7 +50,7 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
     }
 
     private ResourceKind<DomainSpec, NoStatus> declare(Optional<String> cluster) {
-        return ResourceKind.of(ElasticKinds.DOMAIN, DomainView.class)
+        return ResourceKind.of(ElasticKinds.DOMAIN, DomainView.class, DomainView::of)
                 .writtenBy(AccessLevel.OPERATOR)
                 .write(
                         "create",

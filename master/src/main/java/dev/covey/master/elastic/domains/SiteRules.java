@@ -1,6 +1,7 @@
 package dev.covey.master.elastic.domains;
 
 import dev.covey.master.cluster.firewall.FirewallSnapshot;
+import dev.covey.master.elastic.balancers.BalancerPorts;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.CommandPreconditions;
@@ -49,7 +50,9 @@ public record SiteRules(Resources resources) {
                         && shared.numbers().contains(port.number()))
                 .map(Claim::owner)
                 .toList();
-        Set<String> filtered = neighbors.isEmpty() ? Set.of() : FirewallSnapshot.filteredClusters(resources);
+        Set<String> filtered = neighbors.isEmpty()
+                ? Set.of()
+                : FirewallSnapshot.filteredClusters(resources, List.of(new BalancerPorts()));
         Stream.concat(Stream.of(new Claim.Owner(new Key(CoreKinds.CLUSTER, owner), "this cluster")), neighbors.stream())
                 .filter(each -> filtered.contains(each.key().id()))
                 .findFirst()

@@ -67,7 +67,10 @@ public final class CloudEndpoints {
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(ElasticKinds.CLOUD, CloudView.class)
+                ResourceKind.of(
+                                ElasticKinds.CLOUD,
+                                CloudView.class,
+                                (resource, spec, _) -> CloudView.of(resource, spec))
                         .write(
                                 "create",
                                 "Adds a cloud after verifying its credentials.",

@@ -2,6 +2,7 @@ package dev.covey.master.elastic.workers;
 
 import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.NodeInput;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
@@ -41,6 +42,7 @@ public record ElasticWorkerJoinJob(
         JobCommandRunner steps,
         StartElasticWorker.Writer writer,
         StoreSealer seals,
+        NodeWorkloads workloads,
         Clock clock,
         Consumer<Duration> pause)
         implements OperationJob {
@@ -75,7 +77,7 @@ public record ElasticWorkerJoinJob(
         Resource<NodeSpec, NodeStatus> node = joined(context, id);
         context.stage(SERVE);
         LabelPatch own = new LabelPatch(Map.of(ElasticWorkerSetup.LABEL, Optional.of(id)));
-        steps.run(context, "label", new ChangeNode(node.id(), NodeInput.of(own)));
+        steps.run(context, "label", new ChangeNode(node.id(), NodeInput.of(own), workloads));
         Resource<InstanceSpec, InstanceStatus> instance = context.resources().require(GuestKinds.INSTANCE, id);
         String cluster = instance.spec().owner().orElseThrow().cluster();
         ElasticSpec.Vpn vpn = ElasticSpec.of(

@@ -3,6 +3,7 @@ package dev.covey.master.elastic.workers;
 import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.master.cluster.membership.NodeInput;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Drains the worker of a leaving VPN instance, and removes it once the instance is gone. */
-public record ElasticWorkerLeaveJob(JobCommandRunner steps) implements OperationJob {
+public record ElasticWorkerLeaveJob(JobCommandRunner steps, NodeWorkloads workloads) implements OperationJob {
 
     private static final String LEAVE = "Remove the worker";
 
@@ -45,10 +46,10 @@ public record ElasticWorkerLeaveJob(JobCommandRunner steps) implements Operation
         }
         if (context.resources().get(GuestKinds.INSTANCE, id).isPresent()) {
             NodeInput drained = NodeInput.of(NodeSpec.Availability.DRAINED);
-            steps.run(context, "drain", new ChangeNode(node.get().id(), drained));
+            steps.run(context, "drain", new ChangeNode(node.get().id(), drained, workloads));
             return "the worker is drained";
         }
-        steps.run(context, "remove", new DeleteNode(node.get().id(), OptionalLong.empty()));
+        steps.run(context, "remove", new DeleteNode(node.get().id(), OptionalLong.empty(), workloads));
         return "the worker was removed";
     }
 }

@@ -203,7 +203,7 @@ public record RepositoryEndpoints(
     /** Returns the endpoints. Creating is hand-written, because a worker opens the repository first. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(GuestKinds.REPOSITORY, RepositoryView.class)
+                ResourceKind.of(GuestKinds.REPOSITORY, RepositoryView.class, RepositoryView::of)
                         .update(
                                 "Changes a repository's schedule, retention and labels.",
                                 ScheduleRepositoryRequest.class,

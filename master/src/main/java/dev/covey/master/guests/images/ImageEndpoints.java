@@ -71,7 +71,7 @@ public final class ImageEndpoints {
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(GuestKinds.IMAGE, ImageView.class)
+                ResourceKind.of(GuestKinds.IMAGE, ImageView.class, (resource, spec, _) -> ImageView.of(resource, spec))
                         .writtenBy(AccessLevel.OPERATOR)
                         .write(
                                 "create",

@@ -28,7 +28,10 @@ public final class FlavorKind {
 
     /** Returns the declaration. */
     public static ResourceKind<FlavorSpec, NoStatus> declare() {
-        return ResourceKind.of(GuestKinds.FLAVOR, FlavorView.class)
+        return ResourceKind.of(
+                        GuestKinds.FLAVOR,
+                        FlavorView.class,
+                        (resource, spec, _) -> new FlavorView(ResourceHeader.of(resource), spec))
                 .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(FlavorSpec.class))
                 .delete("Deletes a flavor that no instance uses.")

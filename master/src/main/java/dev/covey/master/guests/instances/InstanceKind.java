@@ -43,7 +43,8 @@ public final class InstanceKind {
 
     /** Returns the declaration. */
     public static ResourceKind<InstanceSpec, InstanceStatus> declare(StoreSealer seals) {
-        var kind = ResourceKind.of(GuestKinds.INSTANCE, InstanceView.class).writtenBy(AccessLevel.OPERATOR);
+        var kind = ResourceKind.of(GuestKinds.INSTANCE, InstanceView.class, InstanceView::of)
+                .writtenBy(AccessLevel.OPERATOR);
         references(kind::refersTo);
         kind.refersToAll(GuestKinds.SECRET, (instance, _) -> SecretBindings.ids(instance.spec()));
         return kind.write(

@@ -17,7 +17,10 @@ public final class KeypairKind {
 
     /** Returns the declaration. */
     public static ResourceKind<KeypairSpec, NoStatus> declare() {
-        return ResourceKind.of(GuestKinds.KEYPAIR, KeypairView.class)
+        return ResourceKind.of(
+                        GuestKinds.KEYPAIR,
+                        KeypairView.class,
+                        (resource, spec, _) -> new KeypairView(ResourceHeader.of(resource), spec))
                 .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(KeypairSpec.class))
                 .delete("Deletes a keypair that no instance uses.")

@@ -26,7 +26,7 @@ public final class NetworkKind {
 
     /** Returns the declaration. */
     public static ResourceKind<NetworkSpec, NoStatus> declare() {
-        return ResourceKind.of(GuestKinds.NETWORK, NetworkView.class)
+        return ResourceKind.of(GuestKinds.NETWORK, NetworkView.class, NetworkView::of)
                 .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(NetworkSpec.class)
                         .computing("range", (_, resources) -> freeRange(resources)))

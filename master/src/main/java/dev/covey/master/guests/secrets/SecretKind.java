@@ -24,6 +24,7 @@ import dev.covey.model.guests.SecretSpec;
 import dev.covey.pki.RandomText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,7 +34,14 @@ public final class SecretKind {
     /** 256 bits, in characters that need no quoting in a URL, a shell or SQL. */
     private static final int GENERATED_LENGTH = 43;
 
-    private SecretKind() {}
+    private final StoreSealer seals;
+    private final List<SecretConsumer> consumers;
+
+    /** Creates the kind. Its writes pass a new value on to instances and to the other consumers. */
+    public SecretKind(StoreSealer seals, List<SecretConsumer> consumers) {
+        this.seals = seals;
+        this.consumers = consumers;
+    }
 
     /**
      * The request to create a secret.
@@ -81,14 +89,14 @@ public final class SecretKind {
     }
 
     /** Returns the declaration. */
-    public static ResourceKind<SecretSpec, NoStatus> declare(StoreSealer seals) {
+    public ResourceKind<SecretSpec, NoStatus> declare() {
         var rotate = new Verb(
                 "rotate",
                 "Replaces a secret's value with a random one, and restarts its users.",
                 "is rotated",
                 "",
                 true);
-        return ResourceKind.of(GuestKinds.SECRET, SecretView.class)
+        return ResourceKind.of(GuestKinds.SECRET, SecretView.class, SecretView::of)
                 .writtenBy(AccessLevel.OPERATOR)
                 .write(
                         "create",
@@ -98,8 +106,8 @@ public final class SecretKind {
                 .update(
                         "Changes a secret. A new value restarts its users; the same value changes nothing.",
                         UpdateSecretRequest.class,
-                        request -> (secret, change) -> update(secret, request, change, seals))
-                .action(rotate, (secret, change) -> rotate(secret, change, seals))
+                        request -> (secret, change) -> update(secret, request, change))
+                .action(rotate, (secret, change) -> rotate(secret, change))
                 .delete("Deletes a secret that nothing uses.")
                 .columns(
                         "Manages passwords, keys and registry logins.",
@@ -142,11 +150,8 @@ public final class SecretKind {
         }
     }
 
-    private static CommandPlan update(
-            Resource<SecretSpec, NoStatus> secret,
-            UpdateSecretRequest request,
-            ResourceChange change,
-            StoreSealer seals) {
+    private CommandPlan update(
+            Resource<SecretSpec, NoStatus> secret, UpdateSecretRequest request, ResourceChange change) {
         SecretSpec old = secret.spec();
         ResourceMeta meta = new LabelPatch(request.labels())
                 .of(secret.meta().named(request.name().orElse(secret.name())));
@@ -158,34 +163,29 @@ public final class SecretKind {
                 request.user().orElse(old.user()));
         SecretSpec next = request.value()
                 .map(SecretKind::checked)
-                .filter(value -> !hasValue(secret, value, seals))
-                .map(value -> withValue(kept, value, false, change, seals))
+                .filter(value -> !hasValue(secret, value))
+                .map(value -> withValue(kept, value, false, change))
                 .orElse(kept);
-        return save(secret, meta, next, change, seals);
+        return save(secret, meta, next, change);
     }
 
-    private static CommandPlan rotate(Resource<SecretSpec, NoStatus> secret, ResourceChange change, StoreSealer seals) {
-        SecretSpec next = withValue(secret.spec(), generated(change.context()), true, change, seals);
-        return save(secret, secret.meta(), next, change, seals);
+    private CommandPlan rotate(Resource<SecretSpec, NoStatus> secret, ResourceChange change) {
+        SecretSpec next = withValue(secret.spec(), generated(change.context()), true, change);
+        return save(secret, secret.meta(), next, change);
     }
 
-    private static CommandPlan save(
-            Resource<SecretSpec, NoStatus> old,
-            ResourceMeta meta,
-            SecretSpec next,
-            ResourceChange change,
-            StoreSealer seals) {
+    private CommandPlan save(
+            Resource<SecretSpec, NoStatus> old, ResourceMeta meta, SecretSpec next, ResourceChange change) {
         if (!next.equals(old.spec()) || !meta.equals(old.meta())) {
             change.builder().update(old, meta.next(), next);
         }
         if (next.version() != old.spec().version()) {
-            SecretRotation.plan(change, seals);
+            SecretRotation.plan(change, seals, consumers);
         }
         return change.plan("name %s, version %d".formatted(meta.name(), next.version()));
     }
 
-    private static SecretSpec withValue(
-            SecretSpec old, String value, boolean generated, ResourceChange change, StoreSealer seals) {
+    private SecretSpec withValue(SecretSpec old, String value, boolean generated, ResourceChange change) {
         return new SecretSpec(
                 seals.seal(change.key().specRow(), value),
                 old.version() + 1,
@@ -195,7 +195,7 @@ public final class SecretKind {
     }
 
     /** A value that cannot be opened counts as different, so that it can be set again. */
-    private static boolean hasValue(Resource<SecretSpec, NoStatus> secret, String value, StoreSealer seals) {
+    private boolean hasValue(Resource<SecretSpec, NoStatus> secret, String value) {
         try {
             String present = seals.open(secret.key().specRow(), secret.spec().value());
             return MessageDigest.isEqual(

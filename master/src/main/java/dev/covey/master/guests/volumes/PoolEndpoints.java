@@ -33,7 +33,7 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(GuestKinds.POOL, PoolView.class)
+                ResourceKind.of(GuestKinds.POOL, PoolView.class, PoolView::of)
                         .delete(
                                 new Verb(
                                         "delete",

@@ -50,7 +50,7 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
     }
 
     private static ResourceKind<VolumeSpec, VolumeStatus> declare() {
-        return ResourceKind.of(GuestKinds.VOLUME, VolumeView.class)
+        return ResourceKind.of(GuestKinds.VOLUME, VolumeView.class, VolumeView::of)
                 .writtenBy(AccessLevel.OPERATOR)
                 .refersTo(GuestKinds.POOL, VolumeSpec::pool)
                 .refersTo(GuestKinds.IMAGE, VolumeEndpoints::awaitedImage)

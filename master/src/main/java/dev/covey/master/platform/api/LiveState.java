@@ -18,6 +18,6 @@ public record LiveState(
         ClusterMetrics metrics,
         QuorumMembership quorum,
         StoreLeadership leadership,
-        ViewContext.Factory views,
+        ResourceViews views,
         Supplier<String> caDigest,
         InstantSource time) {}

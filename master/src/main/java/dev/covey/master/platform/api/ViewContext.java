@@ -10,11 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The store revision and live state from which one response builds its views. For one thread. */
 public final class ViewContext {
-    /** Builds the view of any resource. */
-    public interface Factory {
-        /** Returns the record that the API serializes. */
-        Record view(Resource<?, ?> resource, ViewContext context);
-    }
 
     private final Resources resources;
     private final LiveState live;

@@ -11,12 +11,10 @@ import dev.covey.model.Type;
 import dev.covey.model.cluster.AuditSpec;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.cluster.access.ResellerVisible;
 import dev.covey.model.cluster.access.TokenScope;
 import dev.covey.model.json.EnumNames;
-import dev.covey.model.vpn.UserSpec;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
-import java.util.Optional;
 
 /**
  * The identity and role under which a command runs and is audited.
@@ -53,12 +51,7 @@ public record CommandActor(String name, AccessRole permission, String owner, Tok
 
     /** Returns whether a resource exists for it. A reseller sees their users, and the plans and routes to give them. */
     public boolean sees(Resource<?, ?> resource) {
-        if (!isReseller()) {
-            return true;
-        }
-        return resource.spec() instanceof UserSpec user
-                ? user.settings().owner().equals(Optional.of(owner))
-                : resource.kind() == VpnKinds.PLAN || resource.kind() == VpnKinds.ROUTE;
+        return !isReseller() || (resource.spec() instanceof ResellerVisible visible && visible.isVisibleTo(owner));
     }
 
     /** Returns the resource with this id or name. One that it does not see is refused as a missing one is. */

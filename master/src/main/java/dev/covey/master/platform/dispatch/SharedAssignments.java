@@ -2,6 +2,7 @@ package dev.covey.master.platform.dispatch;
 
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Item;
+import java.util.Collections;
 import java.util.NavigableMap;
 
 /**
@@ -33,4 +34,25 @@ public interface SharedAssignments {
 
     /** Queues the assignments that a node gains or loses because its own items have changed. */
     void nodeChanged(NodeAssignments before, NodeAssignments now, AssignmentFeed feed);
+
+    /** For a cluster in which no product shares items among nodes. */
+    SharedAssignments NONE = new SharedAssignments() {
+        @Override
+        public NavigableMap<Long, ? extends SharedItem> byNumber() {
+            return Collections.emptyNavigableMap();
+        }
+
+        @Override
+        public String key(long number) {
+            throw new IllegalArgumentException("no shared item " + number);
+        }
+
+        @Override
+        public SetHash hash(NodeAssignments node) {
+            return SetHash.EMPTY;
+        }
+
+        @Override
+        public void nodeChanged(NodeAssignments before, NodeAssignments now, AssignmentFeed feed) {}
+    };
 }

@@ -16,12 +16,16 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.TypedKind;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 
@@ -31,7 +35,8 @@ public final class KindEndpoints {
     private final CommandExecutor executor;
     private final ListHandler lists;
     private final BulkHandler bulk;
-    private final Map<Kind, ResourceKind<?, ?>> declared = new ConcurrentSkipListMap<>();
+    private final Map<Kind, ResourceKind<?, ?>> declared =
+            new ConcurrentSkipListMap<>(Comparator.comparing(KindCatalog.ALL::indexOf));
     private final KindReferences references = new KindReferences(declared.values());
 
     /** Creates the one instance that a master needs. */
@@ -57,6 +62,7 @@ public final class KindEndpoints {
             ResourceKind<?, ?> kind, Function<ApiCall, ResourceKind<?, ?>> forCall, ApiEndpoint... more) {
         declared.put(kind.kind(), kind);
         kind.enforce(references);
+        kind.addViewTo(executor.live().views());
         String plural = kind.kind().plural();
         List<ApiEndpoint> endpoints = new ArrayList<>();
         String order = kind.kind().named() ? ", by name" : "";
@@ -106,6 +112,12 @@ public final class KindEndpoints {
     /** Makes the command of a hand-written endpoint honour the declared references, as declared writes do. */
     public Command requiringTargets(Command write) {
         return references.requiringTargets(write);
+    }
+
+    /** Returns the declaration of a kind that it serves, so that a product can add references to it. */
+    @SuppressWarnings("unchecked") // the kind decides both types
+    public <S extends ResourceSpec, T extends ResourceStatus> ResourceKind<S, T> declaration(TypedKind<S, T> kind) {
+        return (ResourceKind<S, T>) Objects.requireNonNull(declared.get(kind));
     }
 
     /** Returns the kinds that it has served so far. */

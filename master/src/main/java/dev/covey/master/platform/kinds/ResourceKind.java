@@ -6,6 +6,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.api.ResourceViews;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
@@ -48,6 +49,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     private final Type<S, T> type;
     private final Class<? extends Record> view;
+    private final ResourceViews.ViewBuilder<S> viewBuilder;
     private final Map<String, KindWrite> writes = new LinkedHashMap<>();
     private final Map<String, Class<? extends Record>> requests = new LinkedHashMap<>();
     private final Map<String, Function<WriteRequest, Command>> parts = new HashMap<>();
@@ -87,17 +89,21 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private record Reference<S extends ResourceSpec, T extends ResourceStatus>(
             Kind target, BiFunction<Resource<S, T>, Resources, List<String>> ids) {}
 
-    private ResourceKind(Type<S, T> type, Class<? extends Record> view) {
+    private ResourceKind(Type<S, T> type, Class<? extends Record> view, ResourceViews.ViewBuilder<S> viewBuilder) {
+        this.viewBuilder = viewBuilder;
         this.type = type;
         this.view = view;
         path = ApiEndpoint.SELF + "/" + type.kind().plural();
         itemPath = "{%s}".formatted(type.kind().word().replace("-", ""));
     }
 
-    /** Declares a kind that can be listed, watched and read. {@code view} is what the API returns. */
+    /**
+     * Declares a kind that can be listed, watched and read. {@code view} is what the API returns, and {@code builder}
+     * makes it.
+     */
     public static <S extends ResourceSpec, T extends ResourceStatus> ResourceKind<S, T> of(
-            Type<S, T> type, Class<? extends Record> view) {
-        return new ResourceKind<>(type, view);
+            Type<S, T> type, Class<? extends Record> view, ResourceViews.ViewBuilder<S> builder) {
+        return new ResourceKind<>(type, view, builder);
     }
 
     /**
@@ -425,6 +431,10 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     Class<? extends Record> view() {
         return view;
+    }
+
+    void addViewTo(ResourceViews views) {
+        views.add(type, viewBuilder);
     }
 
     boolean isOpenToResellers() {

@@ -1,9 +1,9 @@
 package dev.covey.master.vpn.assignments;
 
+import dev.covey.master.cluster.administrators.OwnerTraffic;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.vpn.assignments.NodeLedger.Sum;
 import dev.covey.master.vpn.history.TrafficTable;
-import dev.covey.master.vpn.limits.OwnerTraffic;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.store.CommitCondition;

@@ -38,7 +38,7 @@ public record PanelKind(StoreSealer seals) {
 
     /** Returns the declaration. */
     public ResourceKind<PanelSpec, NoStatus> declare() {
-        return ResourceKind.of(VpnKinds.PANEL, PanelView.class)
+        return ResourceKind.of(VpnKinds.PANEL, PanelView.class, PanelView::of)
                 .write("create", "Creates a panel. An import does this for you.", PanelRequest.class, write -> {
                     PanelRequest request = write.body(PanelRequest.class);
                     return new KindCommand(VpnKinds.PANEL, "create", context -> create(request, context));

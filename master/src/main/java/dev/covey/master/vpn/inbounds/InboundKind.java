@@ -63,7 +63,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
 
     /** Returns the declaration. */
     public ResourceKind<InboundSpec, InboundStatus> declare() {
-        return ResourceKind.of(VpnKinds.INBOUND, InboundView.class)
+        return ResourceKind.of(VpnKinds.INBOUND, InboundView.class, InboundView::of)
                 .live()
                 .settings(
                         ResourceSettings.within(

@@ -1,10 +1,11 @@
 package dev.covey.master.vpn.inbounds;
 
-import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.model.Resource;
+import dev.covey.model.vpn.InboundSpec;
+import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -34,7 +35,7 @@ public record InboundWorkload(ClusterMetrics metrics) implements WorkloadKind {
 
     @Override
     public Stream<String> namesOn(Resources resources, String node) {
-        return DeleteNode.inbounds(resources, node).stream().map(Resource::name);
+        return inboundsOn(resources, node).stream().map(Resource::name);
     }
 
     @Override
@@ -43,8 +44,14 @@ public record InboundWorkload(ClusterMetrics metrics) implements WorkloadKind {
         var passing = resources.list(VpnKinds.INBOUND).stream()
                 .filter(inbound -> inbound.spec().passes(node))
                 .toList();
-        return Stream.concat(
-                        planner.emptiedRoutes(DeleteNode.inbounds(resources, node)), planner.disconnectedUsers(passing))
+        return Stream.concat(planner.emptiedRoutes(inboundsOn(resources, node)), planner.disconnectedUsers(passing))
+                .toList();
+    }
+
+    /** Returns the inbounds that users connect to on the node with this id. */
+    public static List<Resource<InboundSpec, InboundStatus>> inboundsOn(Resources resources, String node) {
+        return resources.list(VpnKinds.INBOUND).stream()
+                .filter(inbound -> inbound.spec().node().equals(node))
                 .toList();
     }
 }

@@ -1,5 +1,7 @@
 package dev.covey.master.vpn.limits;
 
+import dev.covey.master.cluster.administrators.OwnerTraffic;
+import dev.covey.master.cluster.administrators.QuotaPeriod;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;

@@ -1,5 +1,7 @@
 package dev.covey.master.vpn.limits;
 
+import dev.covey.master.cluster.administrators.OwnedUsers;
+import dev.covey.master.cluster.administrators.QuotaPeriod;
 import dev.covey.master.cluster.notifications.WebhookMessage;
 import dev.covey.master.cluster.notifications.WebhookOutbox;
 import dev.covey.model.Key;
@@ -92,7 +94,7 @@ public final class UserLimitController implements Controller {
                 user,
                 PlanTerms.follow(user.spec(), context.resources()),
                 UsageCounter.of(context.view(), number),
-                QuotaPeriod.isExhausted(context.view(), user.spec().settings()),
+                OwnedUserIndex.isOwnerOverQuota(context.view(), user.spec().settings()),
                 context.time().atZone(cluster.zone()),
                 WebhookOutbox.isEnabled(cluster));
         if (next.spec().settings().dataLimitBytes() > 0
@@ -119,7 +121,7 @@ public final class UserLimitController implements Controller {
         TransactionBuilder builder = context.newTransaction();
         if (!next.spec().equals(user.spec())) {
             builder.update(user, next.spec());
-            OwnedUsers.index(builder, Optional.of(user.spec()), Optional.of(next.spec()));
+            OwnedUserIndex.index(builder, Optional.of(user.spec()), Optional.of(next.spec()));
         }
         builder.status(user.key(), next.status());
         UserStatus.State state = next.status().state();

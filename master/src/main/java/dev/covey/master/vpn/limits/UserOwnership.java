@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.limits;
 
+import dev.covey.master.cluster.administrators.OwnedUsers;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
@@ -54,7 +55,7 @@ public final class UserOwnership {
             checkPlan(before, after.get(), context);
             checkQuota(before, after.get(), plan.builder(), context);
         }
-        OwnedUsers.index(plan.builder(), before, after);
+        OwnedUserIndex.index(plan.builder(), before, after);
         return plan;
     }
 
@@ -123,7 +124,7 @@ public final class UserOwnership {
             Optional<UserSpec> before, UserSpec after, TransactionBuilder builder, CommandContext context) {
         var account = account(context);
         ResellerQuota quota = account.spec().quota().orElse(ResellerQuota.NONE);
-        long moreBytes = after.settings().dataLimitBytes() - OwnedUsers.limit(before);
+        long moreBytes = after.settings().dataLimitBytes() - OwnedUserIndex.limit(before);
         if (quota.maxDataBytes() > 0) {
             checkLimitHolds(before, after);
         }
@@ -150,7 +151,7 @@ public final class UserOwnership {
         UserSettings now = after.settings();
         Optional<UserSettings> was = before.map(UserSpec::settings);
         FieldChecks.require(
-                now.dataLimitBytes() > 0 || (before.isPresent() && OwnedUsers.limit(before) == 0),
+                now.dataLimitBytes() > 0 || (before.isPresent() && OwnedUserIndex.limit(before) == 0),
                 "dataLimitBytes",
                 "is required, because you have a data quota.");
         FieldChecks.require(

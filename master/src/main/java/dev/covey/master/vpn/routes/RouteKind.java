@@ -30,7 +30,7 @@ public final class RouteKind {
 
     /** Returns the declaration. */
     public static ResourceKind<RouteSpec, RouteStatus> declare() {
-        return ResourceKind.of(VpnKinds.ROUTE, RouteView.class)
+        return ResourceKind.of(VpnKinds.ROUTE, RouteView.class, RouteView::of)
                 .openToResellers()
                 .settings(ResourceSettings.of(RouteSpec.class)
                         .check((_, change) -> CommandPreconditions.unlocked(change.resources())))

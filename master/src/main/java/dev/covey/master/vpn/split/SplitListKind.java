@@ -24,7 +24,10 @@ public final class SplitListKind {
 
     /** Returns the declaration. */
     public static ResourceKind<SplitListSpec, SplitListStatus> declare() {
-        return ResourceKind.of(VpnKinds.SPLIT_LIST, SplitListView.class)
+        return ResourceKind.of(
+                        VpnKinds.SPLIT_LIST,
+                        SplitListView.class,
+                        (resource, spec, _) -> SplitListView.of(resource, spec))
                 .settings(ResourceSettings.of(SplitListSpec.class).check((_, change) -> checkCount(change)))
                 .afterCreation("Use it with: covey route update ROUTE --split except --split-list %s")
                 .delete("Deletes a split list that no route or inbound uses.")

@@ -22,7 +22,7 @@ public final class PlanKind {
 
     /** Returns the declaration. */
     public static ResourceKind<PlanSpec, NoStatus> declare() {
-        return ResourceKind.of(VpnKinds.PLAN, UserPlanView.class)
+        return ResourceKind.of(VpnKinds.PLAN, UserPlanView.class, UserPlanView::of)
                 // Generated clients cannot tell a path variable "plan" from the query parameter for dry runs.
                 .at(ApiEndpoint.SELF + "/plans", "{userplan}")
                 .openToResellers()

@@ -45,7 +45,7 @@ public final class UserKind {
 
     /** Returns the declaration. */
     public static ResourceKind<UserSpec, UserStatus> declare(StoreSealer seals) {
-        return ResourceKind.of(VpnKinds.USER, UserView.class)
+        return ResourceKind.of(VpnKinds.USER, UserView.class, UserView::of)
                 .writtenBy(AccessLevel.SUPPORT)
                 .live()
                 .openToResellers()

@@ -2,6 +2,7 @@ package dev.covey.master.cluster.addresses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.CoreKinds;
@@ -25,7 +26,7 @@ class DnsNameControllerTest {
             "hmac-sha256",
             ResourceSeeder.sealed("c2VjcmV0"));
 
-    private final EngineFixture bench = new EngineFixture(new DnsNameController());
+    private final EngineFixture bench = new EngineFixture(new DnsNameController(AllProducts.DEFAULT.serviceNames()));
 
     private void node(String id, int number, NodeStatus.State state, NodeRole... roles) {
         bench.seed.node(id, roles);

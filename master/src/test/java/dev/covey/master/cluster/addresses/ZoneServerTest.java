@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ReportedState;
 import dev.covey.model.cluster.CoreKinds;
@@ -63,7 +64,8 @@ class ZoneServerTest {
     private final TaskRunner tasks = new TaskRunner("zone");
     private final MemoryStore store = MemoryStore.single("m1");
     private final ResourceSeeder seed = new ResourceSeeder(store);
-    private final ZoneServer server = new ZoneServer(store, "m1", tasks, new FakeClock());
+    private final ZoneServer server =
+            new ZoneServer(store, "m1", tasks, new FakeClock(), AllProducts.DEFAULT.serviceNames());
     private int port;
 
     @BeforeEach

@@ -9,8 +9,10 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.cluster.CoreKinds;
@@ -85,7 +87,9 @@ final class CompromisedNodeJobTest {
     }
 
     private EngineFixture.Started remove() {
-        Command removal = new CompromisePlanner().after(new DeleteNode("w1", OptionalLong.empty(), true));
+        Command removal = new CompromisePlanner(AllProducts.DEFAULT.workloads(new ClusterMetrics()))
+                .after(new DeleteNode(
+                        "w1", OptionalLong.empty(), true, AllProducts.DEFAULT.workloads(new ClusterMetrics())));
         commands.run(new CommandActor("admin:a", AccessRole.ADMIN), new IdempotencyKey("remove", new byte[1]), removal)
                 .toCompletableFuture()
                 .join();
@@ -93,7 +97,8 @@ final class CompromisedNodeJobTest {
     }
 
     private String run(EngineFixture.Started started) {
-        return new JobRegistry(List.of(new CompromisedNodeJob(new JobCommandRunner(commands))))
+        return new JobRegistry(List.of(new CompromisedNodeJob(
+                        new JobCommandRunner(commands), AllProducts.DEFAULT.workloads(new ClusterMetrics()))))
                 .effector(tasks, bench.store)
                 .start(started.effect(), started.scope())
                 .toCompletableFuture()

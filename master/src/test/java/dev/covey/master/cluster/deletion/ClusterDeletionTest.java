@@ -3,17 +3,19 @@ package dev.covey.master.cluster.deletion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.master.cluster.MasterContext;
 import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.backups.BackupJob;
 import dev.covey.master.cluster.backups.BackupTargetResolver;
 import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.ControlPlane;
-import dev.covey.master.wiring.MasterContext;
 import dev.covey.master.wiring.StepScheduler;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.cluster.ClusterTombstone;
@@ -199,7 +201,8 @@ final class ClusterDeletionTest {
                         this::archive, disk, new BackupTargetResolver(clock), seals, ids::secret)),
                 fixture.telemetry,
                 clock,
-                TaskRunner::pause);
+                TaskRunner::pause,
+                AllProducts.DEFAULT.workloads(new ClusterMetrics()));
         var context = new MasterContext(
                 ApiFixture.NODE,
                 new MasterContext.Storage(fixture.store, cache, fixture.quorum),
@@ -208,7 +211,8 @@ final class ClusterDeletionTest {
                 new MasterContext.Secrets(seals::open, (_, _, _) -> new CompletableFuture<>(), _ -> new byte[] {1}),
                 fixture.telemetry,
                 new JobRegistry(List.of(job)),
-                tasks);
+                tasks,
+                AllProducts.DEFAULT);
         terms.add(new ControlPlane(context, StepScheduler.threads(clock)).start());
     }
 }

@@ -11,6 +11,7 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.master.vpn.listeners.SubscriptionAssigner;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.ResourceMeta;
@@ -211,7 +212,11 @@ final class ExposureTest {
         assertOnlyStatuses(fixture.address().port(), "X-Forwarded-For: %s, %s\r\n".formatted(LISTED, STRANGER));
         var viaCdn = new RequestPeer(
                 InetAddress.ofLiteral(STRANGER), InetAddress.ofLiteral(LISTED), List.of(), () -> Duration.ZERO);
-        var access = new ConsoleAccess(() -> new Resources(fixture.store.view()), ApiFixture.NODE, fixture.time);
+        var access = new ConsoleAccess(
+                () -> new Resources(fixture.store.view()),
+                ApiFixture.NODE,
+                fixture.time,
+                AllProducts.DEFAULT.firewallSources());
         assertThat(access.admits(viaCdn)).isFalse();
     }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.capacity.StoreCapacity;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.ClusterStatus;
@@ -48,22 +50,24 @@ class ClusterControllerTest {
     private List<String> unreachable = List.of();
     private List<NodeMetrics> metrics = List.of();
     private Optional<ClockJump> jump = Optional.empty();
-    private final EngineFixture bench = new EngineFixture(new ClusterController(new LeaderHealth() {
-        @Override
-        public List<NodeMetrics> metrics() {
-            return metrics;
-        }
+    private final EngineFixture bench = new EngineFixture(new ClusterController(
+            new LeaderHealth() {
+                @Override
+                public List<NodeMetrics> metrics() {
+                    return metrics;
+                }
 
-        @Override
-        public QuorumView quorum() {
-            return group();
-        }
+                @Override
+                public QuorumView quorum() {
+                    return group();
+                }
 
-        @Override
-        public Optional<ClockJump> jump() {
-            return jump;
-        }
-    }));
+                @Override
+                public Optional<ClockJump> jump() {
+                    return jump;
+                }
+            },
+            AllProducts.DEFAULT.workloads(new ClusterMetrics())));
 
     private QuorumView group() {
         List<QuorumMember> members = Stream.of("m1", "m2", "m3")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.master.elastic.balancers.ElasticNames;
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
@@ -117,7 +119,10 @@ final class WorkerDrainTest {
     }
 
     private void checkRemovable(String node) {
-        DeleteNode.checkEmpty(web.bench.resources(), web.bench.resources().require(CoreKinds.NODE, node));
+        DeleteNode.checkEmpty(
+                web.bench.resources(),
+                web.bench.resources().require(CoreKinds.NODE, node),
+                AllProducts.DEFAULT.workloads(new ClusterMetrics()));
     }
 
     private void set(String node, Availability availability) {

@@ -5,12 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.covey.master.cluster.MasterContext;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.ControlPlane;
-import dev.covey.master.wiring.MasterContext;
 import dev.covey.master.wiring.StepScheduler;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.guests.storage.ImageSpec;
@@ -336,7 +337,8 @@ final class ImageDownloadTest {
                                 new byte[] {1}),
                 fixture.telemetry,
                 new JobRegistry(List.of(new ImageDownloadJob(steps, blobs, fixture.vault, clock))),
-                tasks);
+                tasks,
+                AllProducts.DEFAULT);
         return new ControlPlane(context, StepScheduler.threads(clock)).start();
     }
 }

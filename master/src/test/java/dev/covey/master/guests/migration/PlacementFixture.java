@@ -8,7 +8,9 @@ import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.ReportedState;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
@@ -141,7 +143,10 @@ abstract class PlacementFixture {
     }
 
     void drain(String node) {
-        engine.seed.commit(new ChangeNode(node, NodeInput.of(NodeSpec.Availability.DRAINED))
+        engine.seed.commit(new ChangeNode(
+                        node,
+                        NodeInput.of(NodeSpec.Availability.DRAINED),
+                        AllProducts.DEFAULT.workloads(new ClusterMetrics()))
                 .plan(new CommandContext(
                         resources(),
                         engine.clock.instant(),

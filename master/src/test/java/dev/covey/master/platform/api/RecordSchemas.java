@@ -11,6 +11,7 @@ import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
 import dev.covey.master.cluster.settings.ClusterView;
+import dev.covey.master.elastic.clusters.ElasticView;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.MaxItems;
 import dev.covey.master.platform.http.MergePatch;
@@ -155,7 +156,7 @@ public final class RecordSchemas {
     }
 
     private @Nullable CustomDefinition special(ResolvedType type, Class<?> root) {
-        Class<?> raw = type.getErasedType();
+        Class<?> raw = type.getErasedType() == ClusterView.Workload.class ? ElasticView.class : type.getErasedType();
         ObjectNode schema = Json.object();
         if (raw.isEnum()) {
             schema.put("type", "string").setAll(Json.tree(Map.of("enum", raw.getEnumConstants())));

@@ -2,10 +2,11 @@ package dev.covey.master.platform.dispatch;
 
 import com.google.protobuf.ByteString;
 import dev.covey.master.cluster.membership.NodeAddresses;
+import dev.covey.master.elastic.balancers.BalancerPorts;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.vpn.VpnPorts;
 import dev.covey.master.vpn.inbounds.InboundAssignments;
-import dev.covey.master.vpn.listeners.OldLinkPlanner;
-import dev.covey.master.wiring.DispatchWiring;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.Epoch;
 import dev.covey.model.Key;
 import dev.covey.model.Problem;
@@ -80,7 +81,7 @@ final class DispatchFixture {
         Epoch epoch = store.leadershipState().epoch().orElseThrow();
         AgentDispatcher.Dependencies dependencies = new AgentDispatcher.Dependencies(
                 store, new ResourceCache(), time, telemetry, this::open, content -> new byte[] {1});
-        DispatchFeatures features = DispatchWiring.features(
+        DispatchFeatures features = AllProducts.DEFAULT.dispatchFeatures(
                 this::open,
                 (node, _, _) -> CompletableFuture.completedStage(Renewed.newBuilder()
                         .addChain(ByteString.copyFromUtf8(node))
@@ -142,8 +143,7 @@ final class DispatchFixture {
         Resources resources = new Resources(store.view());
         return new InboundAssignments(
                         (row, secret) -> ResourceSeeder.open(secret),
-                        () -> NodeAddresses.of(
-                                resources, (_, each) -> new OldLinkPlanner(resources, each).publicPorts()))
+                        () -> NodeAddresses.of(resources, List.of(new VpnPorts(), new BalancerPorts())))
                 .build(resources, inbound).stream()
                         .filter(placed -> placed.node().equals(node))
                         .map(placed -> SetHash.of(placed.item()))

@@ -2,10 +2,10 @@ package dev.covey.master.platform.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.administrators.OwnedUsers;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.cluster.notifications.AlarmReceiver;
 import dev.covey.master.vpn.history.TrafficHistory;
-import dev.covey.master.vpn.limits.OwnedUsers;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;

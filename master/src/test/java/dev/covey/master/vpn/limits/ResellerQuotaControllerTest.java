@@ -2,6 +2,8 @@ package dev.covey.master.vpn.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.administrators.OwnedUsers;
+import dev.covey.master.cluster.administrators.OwnerTraffic;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.access.AdminSpec;

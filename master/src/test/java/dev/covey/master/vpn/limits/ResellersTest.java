@@ -2,6 +2,7 @@ package dev.covey.master.vpn.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.administrators.OwnedUsers;
 import dev.covey.master.elastic.control.ElasticFixture;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;

@@ -277,4 +277,12 @@ public record NodeSpec(
                 .map(address -> Claim.Owner.of(self).addresses(id, address, ClaimUse.RESERVED));
         return Stream.of(always, forWork, addresses).flatMap(claims -> claims);
     }
+
+    /** Returns the words for the purposes that it serves, in a fixed order; none unless it is a worker. */
+    public List<String> servedPurposes() {
+        return Stream.of(NodePurpose.values())
+                .filter(this::serves)
+                .map(NodePurpose::word)
+                .toList();
+    }
 }

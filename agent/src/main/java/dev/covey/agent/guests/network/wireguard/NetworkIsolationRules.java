@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.network.wireguard;
 
-import dev.covey.agent.guests.network.BridgeNames;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.wire.v1.SegmentItem;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.network.wireguard;
 
-import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.guests.network.TunnelDriver;
+import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.KernelSettings;

@@ -1,37 +1,30 @@
 package dev.covey.master.cluster.certificates.acme;
 
-import dev.covey.master.elastic.domains.DomainOrderHistory;
-import dev.covey.master.elastic.domains.InstallDomainCertificate;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.AcmeSettings;
-import dev.covey.model.cluster.StoredCertificate;
 import dev.covey.model.elastic.DomainSpec;
-import dev.covey.model.elastic.ElasticKinds;
-import dev.covey.model.net.SiteAddress;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.time.Clock;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Orders a certificate with the cluster's ACME account. An interrupted order starts over.
  *
  * @param type {@link AcmeSettings#OPERATION} for the masters, {@link DomainSpec#OPERATION} for a domain
  */
-public record AcmeOrderJob(String type, JobCommandRunner steps, StoreSealer seals, Clock clock)
+public record AcmeOrderJob(
+        String type, Function<JobContext, Target> targets, JobCommandRunner steps, StoreSealer seals, Clock clock)
         implements OperationJob {
 
     private static final String CHECK = "Check the names";
@@ -45,7 +38,7 @@ public record AcmeOrderJob(String type, JobCommandRunner steps, StoreSealer seal
      * @param unanswered receives a name that fails the self-check
      * @param install makes the command that stores a chain and its key
      */
-    private record Target(
+    public record Target(
             AcmeSettings settings,
             List<String> names,
             String keyRow,
@@ -65,7 +58,7 @@ public record AcmeOrderJob(String type, JobCommandRunner steps, StoreSealer seal
     @Override
     public String run(JobContext context) throws InterruptedException {
         context.stage(CHECK);
-        Target target = type.equals(DomainSpec.OPERATION) ? domain(context) : masters(context);
+        Target target = targets.apply(context);
         AcmeAccount account = AcmeAccount.of(context.resources().view()).orElseThrow();
         for (String name : target.names()) {
             if (!new ChallengeSelfCheck(clock).passes(name, account.thumbprint())) {
@@ -82,7 +75,8 @@ public record AcmeOrderJob(String type, JobCommandRunner steps, StoreSealer seal
                 + PemCodec.certificates(issued.chain()).getFirst().getNotAfter().toInstant();
     }
 
-    private static Target masters(JobContext context) {
+    /** Returns the target for the masters' own certificate. */
+    public static Target masters(JobContext context) {
         PublicOrderHistory wanted = PublicOrderHistory.of(context.resources());
         AcmeSettings settings = wanted.settings()
                 .orElseThrow(() -> new ProblemException(new Problem.Conflict(
@@ -95,33 +89,5 @@ public record AcmeOrderJob(String type, JobCommandRunner steps, StoreSealer seal
                         .formatted(name)),
                 (chain, key) -> new InstallPublicCertificate(
                         new PublicCertificate(settings.directory(), wanted.names(), chain, key)));
-    }
-
-    private static Target domain(JobContext context) {
-        Resource<DomainSpec, NoStatus> domain = context.resources()
-                .require(
-                        ElasticKinds.DOMAIN,
-                        context.parameters(DomainOrderHistory.Parameters.class).domain());
-        String host = SiteAddress.parse(domain.name()).host();
-        try {
-            InetAddress.getAllByName(host);
-        } catch (UnknownHostException e) {
-            throw elsewhere("'%s' has no address in DNS. Point it to the workers that 'covey loadbalancer list' shows."
-                    .formatted(host));
-        }
-        return new Target(
-                domain.spec().acme().orElseThrow(),
-                List.of(host),
-                domain.key().specRow(),
-                name -> {
-                    throw elsewhere(
-                            "http://%s/ does not reach this cluster's load balancers. Check its DNS records and port 80."
-                                    .formatted(name));
-                },
-                (chain, key) -> new InstallDomainCertificate(domain.id(), new StoredCertificate(chain, key)));
-    }
-
-    private static ProblemException elsewhere(String why) {
-        return new ProblemException(new Problem.Failed("domain_elsewhere", why));
     }
 }

@@ -1,20 +1,12 @@
 package dev.covey.master.cluster.firewall.rules;
 
-import dev.covey.master.vpn.listeners.OldLinkPlanner;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.ExposureSettings;
 import dev.covey.model.cluster.nodes.JoinStringSpec;
 import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.elastic.ElasticKinds;
-import dev.covey.model.elastic.LoadBalancerSpec;
-import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.net.HostLiterals;
-import dev.covey.model.vpn.InboundSpec;
-import dev.covey.model.vpn.InboundTls;
-import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FirewallAction;
 import dev.covey.wire.v1.FirewallChain;
@@ -24,9 +16,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The rules that Covey adds so that the network, the cluster and its services keep working. */
-final class AutomaticRules {
+public final class AutomaticRules {
     static final String SECTION = "automatic";
-    static final String SUBSCRIPTIONS = "VPN subscriptions";
+    /** The text of the rule that opens the HTTPS port to everybody, for subscriptions only. */
+    public static final String SUBSCRIPTIONS = "VPN subscriptions";
 
     /** The section of rules for the network itself, which are the same in every configuration. */
     static final String NETWORK_SECTION = "network";
@@ -54,19 +47,15 @@ final class AutomaticRules {
                     .build();
 
     private final FirewallInventory inventory;
-    private final List<InboundSpec> inbounds;
-    private final List<LoadBalancerSpec> balancers;
+    private final List<FirewallSource.PeerPort> peerPorts;
+    private final List<FirewallSource.FilteredBalancer> balancers;
     private final List<NodePorts> nodePorts;
-    private final ExposureSettings exposure;
 
     AutomaticRules(FirewallInventory inventory) {
         this.inventory = inventory;
         Resources resources = inventory.resources();
-        exposure = resources.exposure();
-        inbounds = resources.list(VpnKinds.INBOUND).stream().map(Resource::spec).toList();
-        balancers = resources.list(ElasticKinds.LOAD_BALANCER).stream()
-                .map(Resource::spec)
-                .toList();
+        peerPorts = inventory.ask(source -> source.peerPorts(resources));
+        balancers = inventory.ask(source -> source.balancers(resources));
         nodePorts = resources.list(CoreKinds.NODE).stream()
                 .map(node -> node.spec().ports())
                 .distinct()
@@ -80,13 +69,11 @@ final class AutomaticRules {
         List<Integer> transfers = nodePorts.stream().map(NodePorts::transfers).toList();
         List<Integer> incoming = new ArrayList<>(clusterPorts());
         incoming.addAll(transfers);
-        incoming.addAll(inboundPorts(node));
+        peerPorts.stream().filter(peer -> peer.node().equals(node)).forEach(peer -> incoming.add(peer.port()));
         List<Integer> outgoing = new ArrayList<>(clusterPorts());
         outgoing.addAll(transfers);
-        inbounds.forEach(inbound -> outgoing.addAll(inbound.portsByNode().values()));
-        balancersOn(node)
-                .forEach(balancer -> balancer.members()
-                        .forEach(member -> outgoing.add(member.at().port())));
+        peerPorts.forEach(peer -> outgoing.add(peer.port()));
+        balancersOn(node).forEach(balancer -> outgoing.addAll(balancer.memberPorts()));
 
         String text = "Cluster traffic between nodes";
         List<FirewallRule> rules = new ArrayList<>(NETWORK);
@@ -97,8 +84,7 @@ final class AutomaticRules {
                 .forEach(rule -> rules.add(rule.setChain(FirewallChain.NODE_OUT)
                         .setDestination(FirewallCompiler.NODES)
                         .build()));
-        if (balancersOn(node).stream()
-                .anyMatch(each -> !each.listener().floatingAddress().isEmpty())) {
+        if (balancersOn(node).stream().anyMatch(FirewallSource.FilteredBalancer::floating)) {
             FirewallRule.Builder vrrp = accept("VRRP for floating addresses").setProtocol(IpProtocols.VRRP);
             rules.add(vrrp.clone().setSource(FirewallCompiler.NODES).build());
             rules.add(vrrp.setChain(FirewallChain.NODE_OUT).build());
@@ -121,17 +107,7 @@ final class AutomaticRules {
         if (spec.master() || spec.witness()) {
             rules.add(tcp(unknown, List.of(spec.ports().agents(), spec.ports().raft())));
         }
-        rules.addAll(inboundRules(node.id()));
-        if (dropsByDefault && !inbounds.isEmpty()) {
-            rules.add(tcp(SUBSCRIPTIONS, https));
-        }
-        if (exposure.needsSubscriptionPort(spec)) {
-            rules.add(tcp("Subscription port", List.of(exposure.subscriptionPort())));
-        }
-        List<Integer> oldLinks = new OldLinkPlanner(inventory.resources(), node).publicPorts();
-        if (!oldLinks.isEmpty()) {
-            rules.add(tcp("Old links of imported panels", oldLinks));
-        }
+        rules.addAll(inventory.ask(source -> source.services(inventory.resources(), node, dropsByDefault)));
         // A former master keeps renewing the certificate for its own name.
         if (inventory.resources().needOwnCluster().spec().acme().isPresent()
                 && (spec.master() || !HostLiterals.isAddress(spec.publicAddress()))) {
@@ -152,53 +128,25 @@ final class AutomaticRules {
         return rules.stream().map(FirewallRule.Builder::build).toList();
     }
 
-    private List<FirewallRule.Builder> inboundRules(String node) {
-        List<InboundSpec> own =
-                inbounds.stream().filter(inbound -> inbound.node().equals(node)).toList();
-        List<Integer> datagrams = own.stream()
-                .filter(inbound -> inbound.settings().way().usesUdpPort())
-                .map(InboundSpec::port)
-                .toList();
-        List<FirewallRule.Builder> rules = new ArrayList<>();
-        if (!inboundPorts(node).isEmpty()) {
-            rules.add(tcp("VPN inbounds", inboundPorts(node)));
-        }
-        if (!datagrams.isEmpty()) {
-            rules.add(udp("VPN inbounds", datagrams));
-        }
-        if (own.stream()
-                .anyMatch(inbound -> inbound.tls().flatMap(InboundTls::acme).isPresent())) {
-            rules.add(tcp("ACME challenges for inbounds", List.of(80)));
-        }
-        return rules;
-    }
-
-    List<LoadBalancerSpec> balancersOn(String node) {
+    List<FirewallSource.FilteredBalancer> balancersOn(String node) {
         return balancers.stream()
                 .filter(balancer -> balancer.node().equals(node))
                 .toList();
     }
 
     /** Whether load balancers lead to a published port of the single instance with an id. */
-    boolean isSite(String instance, PublishedPort port) {
+    boolean isSite(String instance, FirewallSource.ForwardedPort port) {
         return balancers.stream()
-                .anyMatch(balancer -> balancer.cluster().equals(instance)
-                        && balancer.listener().inside().orElse(0) == port.inside());
+                .anyMatch(balancer -> balancer.target().equals(instance) && balancer.targetPort() == port.inside());
     }
 
     /** Whether the cluster with an id shares a port with another site. */
     boolean sharesPorts(String cluster) {
-        List<LoadBalancerSpec> sites =
-                balancers.stream().filter(LoadBalancerSpec::sharesPorts).toList();
-        return sites.stream().anyMatch(site -> site.cluster().equals(cluster))
-                && sites.stream().anyMatch(site -> !site.cluster().equals(cluster));
-    }
-
-    List<Integer> inboundPorts(String node) {
-        return inbounds.stream()
-                .flatMap(inbound -> Stream.ofNullable(inbound.portsByNode().get(node)))
-                .distinct()
+        List<FirewallSource.FilteredBalancer> sites = balancers.stream()
+                .filter(FirewallSource.FilteredBalancer::sharesPorts)
                 .toList();
+        return sites.stream().anyMatch(site -> site.target().equals(cluster))
+                && sites.stream().anyMatch(site -> !site.target().equals(cluster));
     }
 
     private List<Integer> clusterPorts() {
@@ -214,11 +162,13 @@ final class AutomaticRules {
                 .setAction(FirewallAction.ACCEPT);
     }
 
-    static FirewallRule.Builder tcp(String text, List<Integer> ports) {
+    /** Returns a rule that accepts incoming TCP connections to some ports. */
+    public static FirewallRule.Builder tcp(String text, List<Integer> ports) {
         return accept(text).setProtocol(IpProtocols.TCP).addAllPorts(PortRanges.of(ports));
     }
 
-    private static FirewallRule.Builder udp(String text, List<Integer> ports) {
+    /** Returns a rule that accepts incoming UDP packets to some ports. */
+    public static FirewallRule.Builder udp(String text, List<Integer> ports) {
         return tcp(text, ports).setProtocol(IpProtocols.UDP);
     }
 

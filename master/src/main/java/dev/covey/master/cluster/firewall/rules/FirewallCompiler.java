@@ -10,12 +10,6 @@ import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.cluster.nodes.JoinStringSpec;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.elastic.ElasticClusterSpec;
-import dev.covey.model.elastic.LoadBalancerSpec;
-import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.InstanceStatus;
-import dev.covey.model.guests.PublishedPort;
-import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.FirewallSets;
 import dev.covey.wire.v1.FirewallAction;
@@ -141,8 +135,8 @@ public final class FirewallCompiler {
         List<FirewallRule> rules = new ArrayList<>(automatic.mandatory(node.id()));
         // Docker serves some published ports through a proxy on the node instead of NAT.
         List<Integer> published = inventory.instancesOn(node.id()).stream()
-                .flatMap(instance -> instance.spec().ports().stream())
-                .map(PublishedPort::outside)
+                .flatMap(instance -> instance.ports().stream())
+                .map(FirewallSource.ForwardedPort::outside)
                 .toList();
         if (!published.isEmpty()) {
             rules.add(AutomaticRules.tcp("Published ports, already filtered", published)
@@ -163,15 +157,16 @@ public final class FirewallCompiler {
         Set<String> filtered = filteredClusters();
         Set<Integer> seen = new HashSet<>();
         // If sites share a port with a filtered cluster against all advice, its rules come first and decide.
-        for (LoadBalancerSpec balancer : automatic.balancersOn(node).stream()
-                .sorted(Comparator.comparing(each -> !filtered.contains(each.cluster())))
+        for (FirewallSource.FilteredBalancer balancer : automatic.balancersOn(node).stream()
+                .sorted(Comparator.comparing(each -> !filtered.contains(each.target())))
                 .toList()) {
             // The rules of a single instance are for its own ports, not for those that all sites share.
-            Optional<Section> section = section(balancer.cluster()).filter(_ -> filtered.contains(balancer.cluster()));
+            Optional<Section> section = section(balancer.target()).filter(_ -> filtered.contains(balancer.target()));
             List<FirewallRule> incoming = incoming(section, "Load balancers");
             for (int port : new TreeSet<>(balancer.ports())) {
                 if (seen.add(port)) {
-                    rules.addAll(forPort(incoming, new PublishedPort(port, port), FirewallChain.NODE_IN));
+                    rules.addAll(
+                            forPort(incoming, new FirewallSource.ForwardedPort(port, port), FirewallChain.NODE_IN));
                 }
             }
         }
@@ -181,15 +176,19 @@ public final class FirewallCompiler {
     /** Returns the ids of the elastic clusters whose sections are in force. */
     public Set<String> filteredClusters() {
         return referenced.values().stream()
-                .filter(resource -> config.isEnabled() && resource.spec() instanceof ElasticClusterSpec)
+                .filter(resource -> config.isEnabled()
+                        && inventory
+                                .target(resource)
+                                .filter(FirewallSource.RuleTarget::group)
+                                .isPresent())
                 .map(Resource::id)
                 .filter(id -> section(id).filter(Section::isEnabled).isPresent())
                 .collect(Collectors.toSet());
     }
 
-    private List<FirewallRule> instanceRules(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
-        WorkerInstanceSpec spec = instance.spec();
-        Optional<Section> section = Stream.of(instance.id(), FirewallInventory.ownerOf(instance))
+    private List<FirewallRule> instanceRules(FirewallSource.FilteredWorkload instance) {
+
+        Optional<Section> section = Stream.of(instance.id(), instance.group())
                 .flatMap(id -> section(id).stream())
                 .reduce(Section::over)
                 .filter(Section::isEnabled);
@@ -197,8 +196,8 @@ public final class FirewallCompiler {
         incoming.addAll(incoming(section, "Published ports of instances without rules"));
 
         List<FirewallRule> rules = new ArrayList<>();
-        for (PublishedPort port : spec.ports()) {
-            if (spec.owner().filter(owner -> owner.isMember()).isPresent() || automatic.isSite(instance.id(), port)) {
+        for (FirewallSource.ForwardedPort port : instance.ports()) {
+            if (instance.balanced() || automatic.isSite(instance.id(), port)) {
                 rules.add(AutomaticRules.tcp("Load balancers to their members", List.of(port.outside()))
                         .setChain(FirewallChain.PUBLISHED)
                         .setSource(NODES)
@@ -206,7 +205,7 @@ public final class FirewallCompiler {
             }
             rules.addAll(forPort(incoming, port, FirewallChain.PUBLISHED));
         }
-        String address = spec.setting().address();
+        String address = instance.address();
         if (section.isPresent() && !address.isEmpty()) {
             for (FirewallRule rule : incoming) {
                 rules.add(forAddress(rule, address, FirewallChain.INSTANCE_IN));
@@ -228,7 +227,8 @@ public final class FirewallCompiler {
     }
 
     /** Returns the rules that cover the inner port, narrowed to the outer one. */
-    private static List<FirewallRule> forPort(List<FirewallRule> rules, PublishedPort port, FirewallChain chain) {
+    private static List<FirewallRule> forPort(
+            List<FirewallRule> rules, FirewallSource.ForwardedPort port, FirewallChain chain) {
         return rules.stream()
                 .filter(rule -> FirewallEvaluator.covers(rule, IpProtocols.TCP, port.inside()))
                 .map(rule -> rule.toBuilder()
@@ -298,13 +298,13 @@ public final class FirewallCompiler {
         if (automatic.sharesPorts(resource.id()) && filteredClusters().contains(resource.id())) {
             return Optional.of("shares port 80 or 443 with other sites, and its rules would apply to them all.");
         }
-        ResourceSpec spec = resource.spec() instanceof ElasticClusterSpec elastic
-                ? elastic.definition().member()
-                : resource.spec();
-        if (spec instanceof WorkerInstanceSpec container) {
+        ResourceSpec spec = resource.spec();
+        Optional<FirewallSource.RuleTarget> target =
+                inventory.target(resource).filter(FirewallSource.RuleTarget::onWorkers);
+        if (target.isPresent()) {
             boolean needsAddress =
                     section.filter(Section::restrictsOutput).isPresent() || config.usesAsAddress(reference);
-            return needsAddress && container.setting().network().isEmpty()
+            return needsAddress && !target.get().hasNetwork()
                     ? Optional.of("needs a private network to have OUT rules or to be used as an" + " address.")
                     : Optional.empty();
         }
@@ -325,19 +325,13 @@ public final class FirewallCompiler {
             }
         });
         for (var node : inventory.resources().list(CoreKinds.NODE)) {
-            if (config.isEnabled()
-                    && nodeSection(node.id()).restrictsOutput()
-                    && !automatic.inboundPorts(node.id()).isEmpty()) {
-                warnings.add("The OUT rules of node '%s' also restrict its VPN users.".formatted(node.name()));
+            if (config.isEnabled() && nodeSection(node.id()).restrictsOutput()) {
+                warnings.addAll(inventory.ask(source -> source.outputWarnings(inventory.resources(), node)));
             }
         }
         if (config.isEnabled()) {
-            inventory.resources().list(GuestKinds.WORKER_INSTANCE).stream()
-                    .filter(instance -> instance.spec()
-                            .options()
-                            .machine()
-                            .filter(machine -> !machine.bridges().isEmpty())
-                            .isPresent())
+            inventory.instances().stream()
+                    .filter(FirewallSource.FilteredWorkload::bridged)
                     .map(instance ->
                             "No rule applies to the bridged cards of instance '%s'. Filter them inside the guest."
                                     .formatted(instance.name()))

@@ -65,7 +65,10 @@ public record FirewallEvaluator(FirewallInventory inventory, FirewallCompiler co
     }
 
     private Optional<String> workerOf(InetAddress address) {
-        return inventory.instanceAt(address).map(FirewallInventory::nodeOf).filter(node -> !node.isEmpty());
+        return inventory
+                .instanceAt(address)
+                .map(FirewallSource.FilteredWorkload::node)
+                .filter(node -> !node.isEmpty());
     }
 
     /** Other nodes see an instance's connections come from its worker. */

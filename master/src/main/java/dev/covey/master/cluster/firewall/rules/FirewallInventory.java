@@ -4,12 +4,9 @@ import dev.covey.master.cluster.membership.ObservedAddresses;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.StableAddress;
-import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.InstanceSpec;
-import dev.covey.model.guests.InstanceStatus;
-import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.resource.Resources;
 import java.net.InetAddress;
@@ -18,17 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The nodes and instances of a cluster with their addresses, at one revision. Immutable. */
 public final class FirewallInventory {
     private final Resources resources;
-    private final List<Resource<WorkerInstanceSpec, InstanceStatus>> instances;
+    private final List<FirewallSource> sources;
+    private final List<FirewallSource.FilteredWorkload> instances;
     private final Map<String, List<String>> nodeAddresses = new TreeMap<>();
 
     /** Reads the inventory from the store. */
-    public FirewallInventory(Resources resources) {
+    public FirewallInventory(Resources resources, List<FirewallSource> sources) {
+        this.sources = sources;
         this.resources = resources;
-        this.instances = resources.list(GuestKinds.WORKER_INSTANCE);
+        this.instances = ask(source -> source.workloads(resources));
         for (var node : resources.list(CoreKinds.NODE)) {
             List<String> hosts = new ArrayList<>(node.spec().hosts());
             hosts.addAll(ObservedAddresses.of(resources.view(), node.id()));
@@ -57,9 +57,9 @@ public final class FirewallInventory {
     }
 
     /** Returns the instance that has an address in a private network. */
-    public Optional<Resource<WorkerInstanceSpec, InstanceStatus>> instanceAt(InetAddress address) {
+    public Optional<FirewallSource.FilteredWorkload> instanceAt(InetAddress address) {
         return instances.stream()
-                .filter(instance -> instance.spec().setting().address().equals(address.getHostAddress()))
+                .filter(instance -> instance.address().equals(address.getHostAddress()))
                 .findFirst();
     }
 
@@ -71,8 +71,8 @@ public final class FirewallInventory {
         return Optional.ofNullable(nodeAddresses.get(id))
                 .orElseGet(() -> instances.stream()
                         .filter(instance ->
-                                instance.id().equals(id) || ownerOf(instance).equals(id))
-                        .map(instance -> instance.spec().setting().address())
+                                instance.id().equals(id) || instance.group().equals(id))
+                        .map(instance -> instance.address())
                         .filter(address -> !address.isEmpty())
                         .toList());
     }
@@ -84,11 +84,9 @@ public final class FirewallInventory {
 
     /** Finds another resource of the same kind as a reference. */
     Optional<Resource<?, ?>> find(String reference, String nameOrId) {
-        Type<?, ?> type = switch (reference.split(":", 2)[0]) {
-            case "node" -> CoreKinds.NODE;
-            case "instance" -> GuestKinds.INSTANCE;
-            default -> CoreKinds.CLUSTER;
-        };
+        Type<?, ?> type = KindCatalog.ofWord(reference.split(":", 2)[0])
+                .orElse(CoreKinds.CLUSTER)
+                .type();
         try {
             return Optional.of(resources.find(type, nameOrId));
         } catch (ProblemException e) {
@@ -108,17 +106,26 @@ public final class FirewallInventory {
         return resources.needOwnCluster().spec().address().orElse(StableAddress.NONE);
     }
 
-    List<Resource<WorkerInstanceSpec, InstanceStatus>> instancesOn(String node) {
+    List<FirewallSource.FilteredWorkload> instancesOn(String node) {
         return instances.stream()
-                .filter(instance -> nodeOf(instance).equals(node))
+                .filter(instance -> instance.node().equals(node))
                 .toList();
     }
 
-    static String nodeOf(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
-        return instance.status().map(InstanceStatus::node).orElse("");
+    /** Puts a question to each product, and returns all answers. */
+    <T> List<T> ask(Function<FirewallSource, List<T>> question) {
+        return sources.stream()
+                .flatMap(source -> question.apply(source).stream())
+                .toList();
     }
 
-    static String ownerOf(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
-        return instance.spec().owner().map(InstanceSpec.Owner::cluster).orElse("");
+    List<FirewallSource.FilteredWorkload> instances() {
+        return instances;
+    }
+
+    Optional<FirewallSource.RuleTarget> target(Resource<?, ?> resource) {
+        return sources.stream()
+                .flatMap(source -> source.target(resource.spec()).stream())
+                .findFirst();
     }
 }

@@ -35,7 +35,10 @@ public record JoinStringEndpoints(CommandExecutor executor, KindEndpoints kinds,
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-                ResourceKind.of(CoreKinds.JOIN_STRING, JoinStringView.class)
+                ResourceKind.of(
+                                CoreKinds.JOIN_STRING,
+                                JoinStringView.class,
+                                (resource, spec, _) -> JoinStringView.of(resource, spec))
                         .at(ALL, "{joinString}")
                         .write("delete", "Revokes a join string.", write -> new DeleteJoinString(write.target()))
                         .write(

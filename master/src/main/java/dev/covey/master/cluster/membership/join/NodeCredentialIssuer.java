@@ -61,6 +61,7 @@ public final class NodeCredentialIssuer {
                 certificates(chain),
                 certificates(authorities.get().certificates()),
                 base64(masters.apply(resources)),
+                node.spec().servedPurposes(),
                 node.spec().master() ? Optional.of(base64(keys.get().wrapFor(signing.key()))) : Optional.empty());
     }
 
@@ -83,5 +84,6 @@ public final class NodeCredentialIssuer {
             List<String> chain,
             List<String> authorities,
             String masters,
+            List<String> purposes,
             @OmittedIfEmpty Optional<String> sealedKeys) {}
 }

@@ -18,28 +18,30 @@ final class DeletionPlanner {
 
     private final Resources resources;
     private final LiveState live;
+    private final NodeWorkloads workloads;
     private final List<Resource<?, ?>> removes = new ArrayList<>();
     private final List<String> effects = new ArrayList<>();
 
-    DeletionPlanner(Resources resources, LiveState live) {
+    DeletionPlanner(Resources resources, LiveState live, NodeWorkloads workloads) {
+        this.workloads = workloads;
         this.resources = resources;
         this.live = live;
     }
 
-    PlanView node(Resource<NodeSpec, NodeStatus> node, NodeWorkloads workloads) {
-        describe(node, workloads);
+    PlanView node(Resource<NodeSpec, NodeStatus> node) {
+        describe(node);
         return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node, false));
     }
 
-    PlanView compromised(Resource<NodeSpec, NodeStatus> node, NodeWorkloads workloads, CompromiseResponse response) {
-        describe(node, workloads);
+    PlanView compromised(Resource<NodeSpec, NodeStatus> node, CompromiseResponse response) {
+        describe(node);
         effects.addAll(response.describe(resources, node));
         return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node, true));
     }
 
-    private void describe(Resource<NodeSpec, NodeStatus> node, NodeWorkloads workloads) {
+    private void describe(Resource<NodeSpec, NodeStatus> node) {
         removes.add(node);
-        removes.addAll(DeleteNode.inbounds(resources, node.id()));
+        removes.addAll(DeleteNode.parts(resources, node.id()));
         effects.addAll(workloads.describeRemoval(resources, node.id()));
         if (node.spec().mayVote()) {
             effects.add(oneLess(node));
@@ -71,7 +73,7 @@ final class DeletionPlanner {
     private void checkRemovable(Resource<NodeSpec, NodeStatus> node, boolean abandon) {
         DeleteNode.check(resources, node, "");
         if (!abandon) {
-            DeleteNode.checkEmpty(resources, node);
+            DeleteNode.checkEmpty(resources, node, workloads);
         }
         if (node.spec().mayVote()) {
             new VoterRemovalCheck(live.quorum().view(), resources).check(node, false);

@@ -2,6 +2,7 @@ package dev.covey.master.cluster.membership.nodes;
 
 import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.master.cluster.membership.masters.LeadershipTransferHandler;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -34,11 +35,13 @@ public final class LeaveEndpoint {
 
     private final CommandExecutor executor;
     private final LeadershipTransferHandler transfer;
+    private final NodeWorkloads workloads;
 
     /** Creates the endpoints. */
-    public LeaveEndpoint(CommandExecutor executor, LeadershipTransferHandler transfer) {
+    public LeaveEndpoint(CommandExecutor executor, LeadershipTransferHandler transfer, NodeWorkloads workloads) {
         this.executor = executor;
         this.transfer = transfer;
+        this.workloads = workloads;
     }
 
     /** Returns the endpoint. */
@@ -63,7 +66,8 @@ public final class LeaveEndpoint {
                 ForwardedHeaders.node(call.request(), executor.reader().local()).orElseThrow(LeaveEndpoint::stranger);
         transfer.checkRemovable(node.id(), FORCE.isSet(call));
         CommandActor actor = new CommandActor("node:" + node.name(), AccessRole.ADMIN);
-        CommandResult result = executor.execute(call, actor, new DeleteNode(node.id(), OptionalLong.empty()));
+        CommandResult result =
+                executor.execute(call, actor, new DeleteNode(node.id(), OptionalLong.empty(), workloads));
         return CommandExecutor.withWriteHeaders(ApiResponse.empty(), call, result);
     }
 

@@ -6,6 +6,7 @@ import dev.covey.master.cluster.membership.NodeView;
 import dev.covey.master.cluster.membership.masters.AddMaster;
 import dev.covey.master.cluster.membership.masters.RemoveMaster;
 import dev.covey.master.cluster.membership.masters.VoterRemovalCheck;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -32,11 +33,13 @@ public final class MasterRoleEndpoints {
 
     private final CommandExecutor executor;
     private final QuorumMembership quorum;
+    private final NodeWorkloads workloads;
 
     /** Creates the endpoints. */
-    public MasterRoleEndpoints(CommandExecutor executor, QuorumMembership quorum) {
+    public MasterRoleEndpoints(CommandExecutor executor, QuorumMembership quorum, NodeWorkloads workloads) {
         this.executor = executor;
         this.quorum = quorum;
+        this.workloads = workloads;
     }
 
     /** Returns the endpoints. */
@@ -68,7 +71,7 @@ public final class MasterRoleEndpoints {
         Resource<NodeSpec, NodeStatus> node = result.resources().find(CoreKinds.NODE, call.variable("node"));
         RemoveMaster.mustBeNoWitness(node);
         if (call.isDryRun()) {
-            DeletionPlanner plans = new DeletionPlanner(result.resources(), executor.live());
+            DeletionPlanner plans = new DeletionPlanner(result.resources(), executor.live(), workloads);
             return result.mark(ApiResponse.json(plans.master(node)));
         }
         new VoterRemovalCheck(quorum.view(), result.resources()).check(node, FORCE.isSet(call));

@@ -143,7 +143,7 @@ public final class NodeEndpoints {
 
     /** Removal is not among these writes: its check of the quorum holds for one node at a time. */
     private ResourceKind<NodeSpec, NodeStatus> declare() {
-        return ResourceKind.of(CoreKinds.NODE, NodeView.class)
+        return ResourceKind.of(CoreKinds.NODE, NodeView.class, NodeView::of)
                 .live()
                 .write("update", "Updates a node.", UpdateNodeRequest.class, this::update)
                 .write(
@@ -218,7 +218,7 @@ public final class NodeEndpoints {
 
     /** Returns a change whose plan says what happens to the workloads, if it takes the node out of service. */
     private Command change(String node, NodeInput input) {
-        Command change = new ChangeNode(node, input);
+        Command change = new ChangeNode(node, input, workloads);
         if (input.availability().orElse(NodeSpec.Availability.ACTIVE) == NodeSpec.Availability.ACTIVE) {
             return change;
         }
@@ -281,11 +281,9 @@ public final class NodeEndpoints {
         String node = call.variable("node");
         if (call.isDryRun()) {
             ReadResult result = executor.reading(call);
-            var planner = new DeletionPlanner(result.resources(), executor.live());
+            var planner = new DeletionPlanner(result.resources(), executor.live(), workloads);
             var found = result.resources().find(CoreKinds.NODE, node);
-            PlanView plan = COMPROMISED.isSet(call)
-                    ? planner.compromised(found, workloads, response)
-                    : planner.node(found, workloads);
+            PlanView plan = COMPROMISED.isSet(call) ? planner.compromised(found, response) : planner.node(found);
             List<String> losses = executor.dryRun(
                     call,
                     call.caller().actor(),
@@ -297,8 +295,8 @@ public final class NodeEndpoints {
         }
         transfer.checkRemovable(node, FORCE.isSet(call));
         return COMPROMISED.isSet(call)
-                ? executor.accept(call, response.after(new DeleteNode(node, call.ifMatch(), true)))
-                : executor.finish(call, new DeleteNode(node, call.ifMatch()));
+                ? executor.accept(call, response.after(new DeleteNode(node, call.ifMatch(), true, workloads)))
+                : executor.finish(call, new DeleteNode(node, call.ifMatch(), workloads));
     }
 
     /**

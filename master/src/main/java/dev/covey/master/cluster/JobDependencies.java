@@ -1,0 +1,31 @@
+package dev.covey.master.cluster;
+
+import dev.covey.master.cluster.membership.join.JoinCommandFormatter;
+import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+
+/**
+ * What the jobs of products work with.
+ *
+ * @param steps commits the commands of a job
+ * @param broker sends requests to nodes
+ * @param images the contents of images on this master's disk
+ * @param credentials passwords that pending operations need, and that are never stored
+ * @param joinCommand writes the line with which a machine joins
+ */
+public record JobDependencies(
+        JobCommandRunner steps,
+        NodeRequestBroker broker,
+        StoreSealer seals,
+        BlobStore images,
+        PendingSshCredentials credentials,
+        JoinCommandFormatter joinCommand,
+        NodeWorkloads workloads,
+        Clock clock,
+        TaskRunner tasks) {}

@@ -1,0 +1,28 @@
+package dev.covey.master.cluster.administrators;
+
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The weighted bytes that users have ever used while an administrator owned them, in the row
+ * {@code x/owner-traffic/ADMIN}. It is written together with the users' counters, and outlives the users.
+ */
+public final class OwnerTraffic {
+
+    public static final String PREFIX = "x/owner-traffic/";
+
+    private OwnerTraffic() {}
+
+    public static long of(StoreView view, String admin) {
+        return view.get(PREFIX + admin)
+                .map(row -> Long.parseLong(new String(row.value(), StandardCharsets.UTF_8)))
+                .orElse(0L);
+    }
+
+    /** Returns the change that adds bytes to what a view has. */
+    public static RowMutation add(StoreView view, String admin, long bytes) {
+        return new RowMutation.Put(PREFIX + admin, Json.utf8(Long.toString(of(view, admin) + bytes)));
+    }
+}

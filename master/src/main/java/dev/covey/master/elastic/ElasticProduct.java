@@ -1,0 +1,146 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.cluster.ApiBuilder;
+import dev.covey.master.cluster.DispatchBuilder;
+import dev.covey.master.cluster.JobDependencies;
+import dev.covey.master.cluster.MasterContext;
+import dev.covey.master.cluster.Product;
+import dev.covey.master.cluster.TermBuilder;
+import dev.covey.master.cluster.addresses.ServiceNames;
+import dev.covey.master.cluster.certificates.acme.AcmeOrderJob;
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
+import dev.covey.master.cluster.membership.join.JoinCommandFormatter;
+import dev.covey.master.cluster.monitoring.MetricsSource;
+import dev.covey.master.cluster.watch.WatchRule;
+import dev.covey.master.cluster.workloads.ProductWorkloads;
+import dev.covey.master.elastic.balancers.BalancerPorts;
+import dev.covey.master.elastic.balancers.ElasticServiceNames;
+import dev.covey.master.elastic.balancers.LoadBalancerAssignments;
+import dev.covey.master.elastic.balancers.LoadBalancerKind;
+import dev.covey.master.elastic.balancers.MemberPortAssigner;
+import dev.covey.master.elastic.clusters.ElasticClusterApi;
+import dev.covey.master.elastic.clusters.ElasticClusterHandler;
+import dev.covey.master.elastic.clusters.ElasticMetricsEndpoint;
+import dev.covey.master.elastic.clusters.RolloutJob;
+import dev.covey.master.elastic.clusters.SecretRollouts;
+import dev.covey.master.elastic.control.ElasticController;
+import dev.covey.master.elastic.control.ElasticMetrics;
+import dev.covey.master.elastic.control.MeasuredLoads;
+import dev.covey.master.elastic.domains.DomainCertificateOrders;
+import dev.covey.master.elastic.domains.DomainEndpoints;
+import dev.covey.master.elastic.domains.DomainOrderTarget;
+import dev.covey.master.elastic.openstack.CloudConnectionMetrics;
+import dev.covey.master.elastic.openstack.CloudEndpoints;
+import dev.covey.master.elastic.openstack.ServerCpuMonitor;
+import dev.covey.master.elastic.openstack.ServerSnapshotJob;
+import dev.covey.master.elastic.openstack.StackController;
+import dev.covey.master.elastic.openstack.StackEffect;
+import dev.covey.master.elastic.openstack.StackEffectHandler;
+import dev.covey.master.elastic.openstack.StackReconciler;
+import dev.covey.master.elastic.workers.ElasticWorkerController;
+import dev.covey.master.elastic.workers.ElasticWorkerJoinJob;
+import dev.covey.master.elastic.workers.ElasticWorkerLeaveJob;
+import dev.covey.master.elastic.workers.StartElasticWorker;
+import dev.covey.master.guests.secrets.SecretConsumer;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.model.elastic.DomainSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Elastic clusters as a master runs them: groups of identical instances behind load balancers, on workers or in
+ * OpenStack. It needs the guests product, and the VPN for clusters of VPN workers. Read this class first.
+ * {@link ElasticKinds} declares the records, and {@code node.agent.ElasticComponent} is the worker's side.
+ */
+public record ElasticProduct() implements Product {
+    /** What the guests product must give the new values of secrets to. */
+    public static final List<SecretConsumer> SECRET_CONSUMERS = List.of(new SecretRollouts());
+
+    @Override
+    public void addTo(ApiBuilder api) {
+        CommandExecutor executor = api.executor();
+        StoreSealer seals = api.seals();
+        var clouds = new StackEffectHandler(
+                new StackReconciler(api.dependencies().machine().clock()), seals::open);
+        new ElasticClusterApi(executor, new ElasticClusterHandler(executor, api.kinds(), seals, clouds, api.ids()))
+                .addTo(api);
+        api.add(new ElasticMetricsEndpoint(executor, api.dependencies().archive()).endpoint());
+        api.add(new DomainEndpoints(api.reader(), api.kinds(), seals, api.ids()).endpoints());
+        api.add(new CloudEndpoints(executor, api.kinds(), seals, clouds, api.ids()).endpoints());
+        api.add(LoadBalancerKind.declare());
+    }
+
+    @Override
+    public void addTo(TermBuilder term) {
+        MasterContext context = term.context();
+        Clock clock = context.time().clock();
+        var connections = new CloudConnectionMetrics(context.time().cluster()::now);
+        var serverCpu = new ServerCpuMonitor(clock, context.time().cluster()::now);
+        term.add(
+                new ElasticController(
+                        new MeasuredLoads(context.metrics(), connections, serverCpu),
+                        new ElasticMetrics(context.metrics())),
+                new ElasticWorkerController(),
+                new StackController(),
+                new OperationScheduler(new DomainCertificateOrders()));
+        var stacks = new StackEffectHandler(
+                new StackReconciler(clock), context.secrets().unsealer());
+        term.handle(
+                StackEffect.class,
+                stacks.effector(context.threads(), context.store().store(), connections, serverCpu));
+    }
+
+    @Override
+    public void addTo(DispatchBuilder dispatch) {
+        dispatch.add((context, addresses) -> {
+            addresses.add(new BalancerPorts());
+            return List.of(new LoadBalancerAssignments(context), new MemberPortAssigner(context));
+        });
+    }
+
+    @Override
+    public List<OperationJob> jobs(JobDependencies jobs) {
+        JoinCommandFormatter join = jobs.joinCommand();
+        StartElasticWorker.Writer line =
+                (resources, id, string, secret) -> join.line(resources, join.text(resources, id, string, secret));
+        return List.of(
+                new RolloutJob(jobs.broker(), jobs.clock(), TaskRunner::pause),
+                new AcmeOrderJob(DomainSpec.OPERATION, DomainOrderTarget::of, jobs.steps(), jobs.seals(), jobs.clock()),
+                new ServerSnapshotJob(jobs.clock(), jobs.seals()::open, TaskRunner::pause),
+                new ElasticWorkerJoinJob(
+                        jobs.steps(), line, jobs.seals(), jobs.workloads(), jobs.clock(), TaskRunner::pause),
+                new ElasticWorkerLeaveJob(jobs.steps(), jobs.workloads()));
+    }
+
+    @Override
+    public Optional<ProductWorkloads> workloads(ClusterMetrics metrics) {
+        return Optional.of(new ElasticWorkloads());
+    }
+
+    @Override
+    public Optional<FirewallSource> firewall() {
+        return Optional.of(new BalancerPorts());
+    }
+
+    @Override
+    public Optional<MetricsSource> metrics() {
+        return Optional.of((page, views) -> new ElasticCollector(page, views).collect());
+    }
+
+    @Override
+    public Optional<WatchRule> watchRule() {
+        return Optional.of(new ElasticWatchRule());
+    }
+
+    @Override
+    public Optional<ServiceNames> serviceNames() {
+        return Optional.of(new ElasticServiceNames());
+    }
+}

@@ -1,0 +1,75 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.cluster.watch.WatchRule;
+import dev.covey.master.cluster.watch.WatchedChange;
+import dev.covey.master.elastic.domains.DomainOrderHistory;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.secrets.SecretBindings;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.DomainSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Sends elastic clusters, domains and secrets again when something changes that their views show. */
+record ElasticWatchRule() implements WatchRule {
+    @Override
+    public Function<WatchedChange, Stream<Key>> open(Set<Kind> wanted, Resources start) {
+        return change -> {
+            List<Key> keys = new ArrayList<>();
+            // A domain shows the outcome of its latest order.
+            var ordered = change.operationParameter(DomainOrderHistory.DOMAIN)
+                    .flatMap(id -> change.resources().get(ElasticKinds.DOMAIN, id));
+            ordered.ifPresent(domain -> keys.add(domain.key()));
+            if (wanted.contains(CoreKinds.CLUSTER)) {
+                ordered.map(domain -> domain.spec().cluster())
+                        .or(() -> clusterOf(change))
+                        .filter(id -> !id.isEmpty())
+                        .flatMap(id -> change.resources().get(CoreKinds.CLUSTER, id))
+                        .ifPresent(cluster -> keys.add(cluster.key()));
+            }
+            if (wanted.contains(GuestKinds.SECRET)) {
+                change.specs(CoreKinds.CLUSTER)
+                        .flatMap(cluster -> ElasticSpec.of(cluster).stream())
+                        .flatMap(elastic -> SecretBindings.ids(elastic.member()).stream())
+                        .forEach(id -> keys.add(new Key(GuestKinds.SECRET, id)));
+            }
+            return keys.stream();
+        };
+    }
+
+    /**
+     * Returns the id of the cluster that shows a row: that of its state, stack, domains, load balancers or instances.
+     */
+    private static Optional<String> clusterOf(WatchedChange change) {
+        Resources resources = change.resources();
+        return change.idBelow(ElasticState.PREFIX)
+                .or(() -> change.idBelow(ObservedStack.PREFIX))
+                .or(() -> change.specs(ElasticKinds.DOMAIN)
+                        .map(DomainSpec::cluster)
+                        .findFirst())
+                .or(() -> change.specs(ElasticKinds.LOAD_BALANCER)
+                        .map(LoadBalancerSpec::cluster)
+                        .findFirst())
+                .or(() -> change.idBelow(ObservedBalancer.PREFIX)
+                        .flatMap(id -> resources.get(ElasticKinds.LOAD_BALANCER, id))
+                        .map(balancer -> balancer.spec().cluster()))
+                .or(() -> change.idBelow(Key.statusPrefix(GuestKinds.INSTANCE))
+                        .flatMap(id -> resources.get(GuestKinds.INSTANCE, id))
+                        .flatMap(instance -> instance.spec().owner())
+                        .map(InstanceSpec.Owner::cluster));
+    }
+}

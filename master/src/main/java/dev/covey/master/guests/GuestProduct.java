@@ -1,0 +1,177 @@
+package dev.covey.master.guests;
+
+import dev.covey.master.cluster.ApiBuilder;
+import dev.covey.master.cluster.DispatchBuilder;
+import dev.covey.master.cluster.JobDependencies;
+import dev.covey.master.cluster.Product;
+import dev.covey.master.cluster.TermBuilder;
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
+import dev.covey.master.cluster.monitoring.MetricsSource;
+import dev.covey.master.cluster.watch.WatchRule;
+import dev.covey.master.cluster.workloads.ProductWorkloads;
+import dev.covey.master.guests.archives.ArchiveEndpoints;
+import dev.covey.master.guests.archives.InstanceCopyJob;
+import dev.covey.master.guests.backups.InstanceBackupEndpoints;
+import dev.covey.master.guests.backups.RepositoryDataLoss;
+import dev.covey.master.guests.backups.RepositoryEndpoints;
+import dev.covey.master.guests.backups.RepositoryJob;
+import dev.covey.master.guests.backups.ScheduledRepositoryJobs;
+import dev.covey.master.guests.images.ImageDownloadJob;
+import dev.covey.master.guests.images.ImageEndpoints;
+import dev.covey.master.guests.images.ImagePullJob;
+import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.instances.FailureHistoryController;
+import dev.covey.master.guests.instances.FlavorKind;
+import dev.covey.master.guests.instances.InstanceAssignments;
+import dev.covey.master.guests.instances.InstanceDataLoss;
+import dev.covey.master.guests.instances.InstanceKind;
+import dev.covey.master.guests.instances.KeypairKind;
+import dev.covey.master.guests.instances.status.InstancesController;
+import dev.covey.master.guests.instances.status.OwnDiskReports;
+import dev.covey.master.guests.instances.status.SingletonLeaseGranter;
+import dev.covey.master.guests.instances.tasks.InstanceConsoleEndpoints;
+import dev.covey.master.guests.instances.tasks.SnapshotJob;
+import dev.covey.master.guests.migration.DrainMigrationController;
+import dev.covey.master.guests.migration.EvacuationBarrier;
+import dev.covey.master.guests.migration.MigrationArbiter;
+import dev.covey.master.guests.migration.MigrationEndpoints;
+import dev.covey.master.guests.migration.MigrationJob;
+import dev.covey.master.guests.migration.MigrationWatcher;
+import dev.covey.master.guests.networks.GuestEgressAssigner;
+import dev.covey.master.guests.networks.NetworkController;
+import dev.covey.master.guests.networks.NetworkKind;
+import dev.covey.master.guests.networks.SegmentAssignments;
+import dev.covey.master.guests.networks.SegmentView;
+import dev.covey.master.guests.secrets.SecretConsumer;
+import dev.covey.master.guests.secrets.SecretKind;
+import dev.covey.master.guests.volumes.PoolEndpoints;
+import dev.covey.master.guests.volumes.PoolJob;
+import dev.covey.master.guests.volumes.VolumeAction;
+import dev.covey.master.guests.volumes.VolumeAssignments;
+import dev.covey.master.guests.volumes.VolumeCopyReports;
+import dev.covey.master.guests.volumes.VolumeDataLoss;
+import dev.covey.master.guests.volumes.VolumeEndpoints;
+import dev.covey.master.guests.volumes.VolumeJob;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.command.DataLossRule;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Containers and virtual machines as a master runs them, with their images, volumes, networks, secrets and backups.
+ * Read this class first. {@link GuestKinds} declares the records, and {@code node.agent.GuestComponent} is the worker's
+ * side.
+ *
+ * @param secretConsumers what uses secrets besides single instances
+ */
+public record GuestProduct(List<SecretConsumer> secretConsumers) implements Product {
+    @Override
+    public void addTo(ApiBuilder api) {
+        CommandExecutor executor = api.executor();
+        KindEndpoints kinds = api.kinds();
+        StoreSealer seals = api.seals();
+        NodeRequestBroker broker = api.broker();
+        IdGenerator ids = api.ids();
+        api.add(new ImageEndpoints(
+                        executor,
+                        kinds,
+                        api.dependencies().machine().images(),
+                        api.dependencies().outside().provisioner(),
+                        ids)
+                .endpoints());
+        api.add(FlavorKind.declare(), FlavorKind.room(executor));
+        api.add(KeypairKind.declare());
+        api.add(new SecretKind(seals, secretConsumers).declare());
+        api.add(NetworkKind.declare());
+        api.views().add(GuestKinds.SEGMENT, (resource, spec, _) -> SegmentView.of(resource, spec));
+        api.add(InstanceKind.declare(seals), InstanceKind.failures(executor));
+        api.add(new InstanceConsoleEndpoints(executor, broker, ids).endpoints());
+        api.add(new VolumeEndpoints(executor, kinds, ids).endpoints());
+        api.add(new PoolEndpoints(executor, kinds, ids).endpoints());
+        api.add(new MigrationEndpoints(executor, ids).endpoints());
+        api.add(new ArchiveEndpoints(executor, broker, seals, ids).endpoints());
+        api.add(new RepositoryEndpoints(executor, kinds, broker, seals, ids).endpoints());
+        api.add(new InstanceBackupEndpoints(executor, broker, seals, ids).endpoints());
+    }
+
+    @Override
+    public void addTo(TermBuilder term) {
+        term.add(
+                new InstancesController(term.liveness(), new MigrationArbiter()),
+                new DrainMigrationController(),
+                new FailureHistoryController(),
+                new NetworkController(),
+                new OperationScheduler(new ScheduledRepositoryJobs()));
+        term.onNodeHeard((engine, _) -> engine.requeue(InstancesController.NAME, InstancesController.ALL));
+    }
+
+    @Override
+    public void addTo(DispatchBuilder dispatch) {
+        dispatch.add((context, addresses) -> {
+            addresses.addDependent(GuestKinds.VOLUME);
+            return List.of(
+                    new InstanceAssignments(context),
+                    new SingletonLeaseGranter(context),
+                    new GuestEgressAssigner(context, addresses::current),
+                    new SegmentAssignments(),
+                    new VolumeAssignments(dispatch.unsealer()),
+                    new VolumeCopyReports(context),
+                    new OwnDiskReports(context),
+                    new MigrationWatcher(context),
+                    new EvacuationBarrier(context));
+        });
+    }
+
+    @Override
+    public List<OperationJob> jobs(JobDependencies jobs) {
+        var images = new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images());
+        List<OperationJob> all = new ArrayList<>(List.of(
+                new SnapshotJob(images, TaskRunner::pause),
+                new ImagePullJob(images, jobs.seals()::open),
+                new ImageDownloadJob(jobs.steps(), jobs.images(), jobs.credentials(), jobs.clock()),
+                new PoolJob(jobs.broker(), jobs.steps()),
+                new MigrationJob(jobs.broker(), jobs.steps(), jobs.clock(), TaskRunner::pause)));
+        Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, jobs.broker(), jobs.steps())));
+        all.addAll(InstanceCopyJob.all(images, jobs.seals(), jobs.tasks()));
+        all.addAll(RepositoryJob.all(images, jobs.seals(), jobs.tasks()));
+        return all;
+    }
+
+    @Override
+    public Optional<ProductWorkloads> workloads(ClusterMetrics metrics) {
+        return Optional.of(new GuestWorkloads());
+    }
+
+    @Override
+    public List<DataLossRule> dataLossRules() {
+        return Stream.of(InstanceDataLoss.RULES, VolumeDataLoss.RULES, RepositoryDataLoss.RULES)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public Optional<FirewallSource> firewall() {
+        return Optional.of(new GuestFirewall());
+    }
+
+    @Override
+    public Optional<MetricsSource> metrics() {
+        return Optional.of((page, views) -> new GuestCollector(page, views).collect());
+    }
+
+    @Override
+    public Optional<WatchRule> watchRule() {
+        return Optional.of(new GuestWatchRule());
+    }
+}

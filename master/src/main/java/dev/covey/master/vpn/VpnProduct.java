@@ -1,0 +1,195 @@
+package dev.covey.master.vpn;
+
+import dev.covey.master.cluster.ApiBuilder;
+import dev.covey.master.cluster.ApiDependencies;
+import dev.covey.master.cluster.DispatchBuilder;
+import dev.covey.master.cluster.JobDependencies;
+import dev.covey.master.cluster.Product;
+import dev.covey.master.cluster.TermBuilder;
+import dev.covey.master.cluster.firewall.rules.FirewallSource;
+import dev.covey.master.cluster.monitoring.MetricsSource;
+import dev.covey.master.cluster.watch.WatchRule;
+import dev.covey.master.cluster.workloads.ProductWorkloads;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.master.vpn.assignments.UserAssigner;
+import dev.covey.master.vpn.assignments.UserCatalog;
+import dev.covey.master.vpn.connections.ConnectionLogEndpoints;
+import dev.covey.master.vpn.devices.AddressArbiter;
+import dev.covey.master.vpn.devices.DeviceEndpoints;
+import dev.covey.master.vpn.devices.DeviceRegistry;
+import dev.covey.master.vpn.history.TrafficCompactor;
+import dev.covey.master.vpn.history.TrafficEndpoints;
+import dev.covey.master.vpn.history.TrafficHistory;
+import dev.covey.master.vpn.imported.ImportedUserWrites;
+import dev.covey.master.vpn.imported.LinkUseRecorder;
+import dev.covey.master.vpn.imported.PanelKind;
+import dev.covey.master.vpn.inbounds.ChainRefresher;
+import dev.covey.master.vpn.inbounds.InboundAssignments;
+import dev.covey.master.vpn.inbounds.InboundCertificateJob;
+import dev.covey.master.vpn.inbounds.InboundCertificateOrders;
+import dev.covey.master.vpn.inbounds.InboundKind;
+import dev.covey.master.vpn.inbounds.InboundStatusController;
+import dev.covey.master.vpn.inbounds.SiteProbe;
+import dev.covey.master.vpn.limits.ResellerQuotaController;
+import dev.covey.master.vpn.limits.UserLimitController;
+import dev.covey.master.vpn.listeners.SubscriptionAssigner;
+import dev.covey.master.vpn.probes.ProbeCoordinator;
+import dev.covey.master.vpn.routes.RouteFallbacks;
+import dev.covey.master.vpn.routes.RouteKind;
+import dev.covey.master.vpn.routes.RoutesController;
+import dev.covey.master.vpn.routes.TopologyEndpoint;
+import dev.covey.master.vpn.split.SplitListController;
+import dev.covey.master.vpn.split.SplitListDownload;
+import dev.covey.master.vpn.split.SplitListKind;
+import dev.covey.master.vpn.subscription.AccountDetailsLoader;
+import dev.covey.master.vpn.subscription.OldLinkTable;
+import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
+import dev.covey.master.vpn.subscription.SubscriptionResponse;
+import dev.covey.master.vpn.subscription.SubscriptionRoute;
+import dev.covey.master.vpn.subscription.SubscriptionService;
+import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
+import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
+import dev.covey.master.vpn.uploads.ImportUploadEndpoints;
+import dev.covey.master.vpn.uploads.ImportUploads;
+import dev.covey.master.vpn.users.PlanKind;
+import dev.covey.master.vpn.users.UserKind;
+import dev.covey.master.vpn.users.UserLinkEndpoints;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The VPN as a master runs it: users, the inbounds that they connect to, and the subscriptions that their apps fetch.
+ * Read this class first. {@link VpnKinds} declares the records, and {@code node.agent.VpnComponent} is the worker's
+ * side.
+ *
+ * @param probe checks the masquerade site of an inbound
+ * @param importer takes the files of other panels that the console uploads
+ */
+public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) implements Product {
+    @Override
+    public void addTo(ApiBuilder api) {
+        StoreSealer seals = api.seals();
+        api.add(new InboundKind(seals, probe).declare());
+        api.add(SplitListKind.declare());
+        api.add(new RouteFallbacks(InboundKind.withoutProbe(seals)).addTo(RouteKind.declare()));
+        api.add(PlanKind.declare());
+        api.add(ImportedUserWrites.addTo(UserKind.declare(seals), seals));
+        api.add(new PanelKind(seals).declare());
+
+        CommandExecutor executor = api.executor();
+        api.add(new TopologyEndpoint(executor).endpoint());
+        api.add(new ConnectionLogEndpoints(
+                        executor, api.broker(), api.dependencies().machine().time())
+                .endpoints());
+        api.add(new TrafficEndpoints(executor, history(api)).endpoints());
+        api.everyMinute(new TrafficCompactor(api.dependencies().state().store())::run);
+        api.add(new DeviceEndpoints(executor).endpoints());
+        api.add(new ImportUploadEndpoints(executor, importer).endpoints());
+        addSubscriptions(api);
+    }
+
+    private static void addSubscriptions(ApiBuilder api) {
+        ApiDependencies.Machine machine = api.dependencies().machine();
+        ApiDependencies.State state = api.dependencies().state();
+        var devices = new DeviceRegistry(api.executor(), api.forwarder(), machine.tasks(), machine.time(), api.ids());
+        var subscriptions = new SubscriptionService(
+                state.store()::view,
+                api.seals()::open,
+                machine.time(),
+                new RoutingSnapshotCache(
+                        state.metrics(), machine.clock(), api.dependencies().self()),
+                new AccountDetailsLoader(devices::register, history(api)));
+        var linkUses = new LinkUseRecorder(api.executor(), api.forwarder(), machine.tasks(), api.ids());
+        subscriptions.onOldLink(linkUses::used);
+        api.add(new UserLinkEndpoints(api.executor(), subscriptions, machine.time()).endpoints());
+        api.add(List.of(devices.endpoint(), linkUses.endpoint()));
+        api.add(new SubscriptionEndpoint(subscriptions).endpoints());
+        api.add(new SubscriptionRelayEndpoints(api.reader(), subscriptions).endpoints());
+
+        var route = new SubscriptionRoute(api.access()::publishedPaths, new OldLinkTable(machine.clock()), request -> {
+            // Only an up-to-date master may say that a subscription does not exist.
+            SubscriptionResponse answer = api.reader()
+                    .confirmingDenial(() -> subscriptions.answer(request), response -> response.status() == 404);
+            api.requests().countSubscription(answer.status());
+            return answer;
+        });
+        api.addPublicPages(route::onHttpsPort);
+        api.addService(listen -> new SubscriptionPorts(api, route, listen));
+    }
+
+    /** Each has its own limit of readers, so that users' pages cannot keep administrators out. */
+    private static TrafficHistory history(ApiBuilder api) {
+        return new TrafficHistory(
+                api.dependencies().state().store(), api.dependencies().machine().time());
+    }
+
+    @Override
+    public void addTo(TermBuilder term) {
+        term.add(
+                new InboundStatusController(),
+                new RoutesController(),
+                new OperationScheduler(new InboundCertificateOrders()),
+                new SplitListController());
+        term.addLast(new UserLimitController(), new ResellerQuotaController());
+        term.handle(
+                SplitListDownload.class,
+                SplitListDownload.executor(term.context().threads()));
+    }
+
+    @Override
+    public void addTo(DispatchBuilder dispatch) {
+        UserCatalog users = new UserCatalog(dispatch.unsealer());
+        dispatch.share(users);
+        dispatch.add((context, addresses) -> {
+            addresses.add(new VpnPorts());
+            addresses.addDependent(VpnKinds.INBOUND);
+            return List.of(
+                    new UserAssigner(context, users),
+                    new InboundAssignments(dispatch.unsealer(), addresses::current),
+                    new ChainRefresher(context),
+                    new ProbeCoordinator(context),
+                    new AddressArbiter(
+                            context.now(),
+                            (user, node) ->
+                                    users.addressLimit(user, context.catalog().node(node))),
+                    new SubscriptionAssigner(context));
+        });
+    }
+
+    @Override
+    public List<OperationJob> jobs(JobDependencies jobs) {
+        return List.of(new InboundCertificateJob(jobs.steps(), jobs.seals(), jobs.clock()));
+    }
+
+    @Override
+    public Optional<ProductWorkloads> workloads(ClusterMetrics metrics) {
+        return Optional.of(new VpnWorkloads(metrics));
+    }
+
+    @Override
+    public Optional<FirewallSource> firewall() {
+        return Optional.of(new VpnPorts());
+    }
+
+    @Override
+    public Optional<MetricsSource> metrics() {
+        var users = new UserStateCounts();
+        return Optional.of((page, views) -> new VpnCollector(page, views, users).collect());
+    }
+
+    @Override
+    public Optional<WatchRule> watchRule() {
+        return Optional.of(new VpnWatchRule());
+    }
+
+    @Override
+    public void beginEpoch(TransactionBuilder builder) {
+        UserKind.skipUserNumbers(builder);
+    }
+}

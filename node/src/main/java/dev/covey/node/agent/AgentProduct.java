@@ -1,0 +1,54 @@
+package dev.covey.node.agent;
+
+import dev.covey.agent.platform.requests.NodeTask;
+import dev.covey.agent.platform.session.LeaseRenewal;
+import dev.covey.agent.platform.session.ProbeRunner;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.Metrics;
+import dev.covey.wire.v1.NodeRequest;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A product that runs in a node's agent. Its constructor starts it, and closing it stops none of its workloads. Each
+ * default is the answer of a product that has nothing to do there. Thread-safe.
+ */
+interface AgentProduct extends AutoCloseable {
+    /** Returns the tasks for the masters' requests. */
+    default Map<NodeRequest.TaskCase, NodeTask> tasks() {
+        return Map.of();
+    }
+
+    /** Adds its part of a heartbeat. Must not block. */
+    default void addTo(Metrics.Builder metrics) {}
+
+    /** Adds what it offers. It looks for its programs each time, because they may be installed later. */
+    default void addTo(Capacity.Builder capacity) {}
+
+    /** Returns its leases, which the session renews. */
+    default Optional<LeaseRenewal> leases() {
+        return Optional.empty();
+    }
+
+    /** Returns what runs the active master's probes. */
+    default Optional<ProbeRunner> prober() {
+        return Optional.empty();
+    }
+
+    /** Returns whether it serves users, even without a master. */
+    default boolean serves() {
+        return false;
+    }
+
+    /** Has its reconcilers take a step soon. */
+    default void wake() {}
+
+    /** Shuts its workloads down because the machine does. Blocks. */
+    default void shutDown() {}
+
+    /** Makes {@link #close} stop its daemon instead of leaving it running. */
+    default void stopDaemonOnClose() {}
+
+    @Override
+    void close();
+}
