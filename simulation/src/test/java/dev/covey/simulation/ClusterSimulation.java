@@ -1,6 +1,8 @@
 package dev.covey.simulation;
 
+import dev.covey.master.cluster.ProductSet;
 import dev.covey.master.platform.dispatch.MasterListBuilder;
+import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.guests.FlavorSpec;
@@ -63,6 +65,11 @@ public final class ClusterSimulation {
 
     /** Machines whose nodes are in the store, the first of them leading; nothing runs yet. */
     public ClusterSimulation(long seed, List<String> masters, List<String> workers) {
+        this(seed, masters, workers, AllProducts.DEFAULT);
+    }
+
+    /** Creates a cluster whose masters run only some products. */
+    public ClusterSimulation(long seed, List<String> masters, List<String> workers, ProductSet products) {
         this.masters = List.copyOf(masters);
         List<String> _ = LoggedErrors.take();
         VirtualTimeScheduler scheduler = new VirtualTimeScheduler();
@@ -88,6 +95,7 @@ public final class ClusterSimulation {
                 new DataLossDetector(scheduler::now),
                 new AvailabilityTracker(),
                 jobs::jobs,
+                products,
                 machines,
                 new ArrayList<>(),
                 faults::add);
@@ -207,7 +215,7 @@ public final class ClusterSimulation {
         return new TransactionBuilder(store().view());
     }
 
-    private MemoryStore store() {
+    MemoryStore store() {
         return world.group().cluster().store(masters.getFirst());
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.simulation;
 
+import dev.covey.master.cluster.ProductSet;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.simulation.network.SimulatedConnection;
 import dev.covey.simulation.network.SimulatedNetwork;
@@ -39,6 +40,7 @@ record SimulatedWorld(
         DataLossDetector data,
         AvailabilityTracker tracker,
         Supplier<JobRegistry> jobs,
+        ProductSet products,
         Map<String, SimulatedMachine> machines,
         List<SimulatedConnection> connections,
         Consumer<Throwable> faults) {

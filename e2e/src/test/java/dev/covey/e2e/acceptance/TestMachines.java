@@ -273,4 +273,10 @@ public final class TestMachines {
                 .path("nodeId")
                 .asString());
     }
+
+    /** Like {@link #start}, and has the JVM write the name of each class that it loads to a file on the host. */
+    public RunningProcess startLoggingClasses(LabHost host, String file, String arguments) {
+        String logging = "JAVA_TOOL_OPTIONS=-Xlog:class+load:file=%s:none ".formatted(file);
+        return begin(host, "node", "env " + command(logging + BuiltProgram.nodeEnvironment(), arguments));
+    }
 }

@@ -9,21 +9,38 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.covey.master.platform.operations.RecurringOperation;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.Effect;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ArchitectureTest {
 
     private static final String PLATFORM = "dev.covey.master.platform.";
+
+    /** The areas of the master and the agent, each with those that it may use. */
+    private static final Map<String, Set<String>> AREAS = Map.of(
+            "platform",
+            Set.of(),
+            "cluster",
+            Set.of("platform"),
+            "vpn",
+            Set.of("platform", "cluster"),
+            "guests",
+            Set.of("platform", "cluster"),
+            "elastic",
+            Set.of("platform", "cluster", "vpn", "guests"));
 
     @Test
     void theRulesFindTheCompiledClasses() {
@@ -70,21 +87,68 @@ final class ArchitectureTest {
     }
 
     @Test
-    void thePlatformDependsOnNoFeature() {
-        assertThat(CompiledClasses.written()
-                        .filter(type -> type.getName().startsWith(PLATFORM))
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(use -> startsWith(use, List.of("dev.covey.master."))))
+    void dependenciesPointFromTheProductsToTheCore() {
+        RuleViolations violations = new RuleViolations(
+                "one-direction",
+                "platform <- cluster <- vpn and guests <- elastic; let the product implement an interface of the core");
+        assertThat(usesAmongAreas("(?:master|agent)"))
                 .isNotEmpty()
-                .allMatch(use -> startsWith(use, List.of(PLATFORM)));
+                .filteredOn(use -> !mayUse(use))
+                .allSatisfy(use -> violations.add(outermost(use.getOriginClass()), use.getDescription()));
+        violations.assertNone();
+    }
+
+    /** Products may read each other's records, as they may read any row of the store. */
+    @Test
+    void theCoreReadsNoRecordsOfAProduct() {
+        RuleViolations violations = new RuleViolations(
+                "product-record", "the core knows no product; ask the products through an interface");
+        usesAmongAreas("model")
+                .filter(use -> Set.of("platform", "cluster").contains(area(use.getOriginClass()))
+                        && !Set.of("platform", "cluster").contains(area(use.getTargetClass())))
+                .forEach(use -> violations.add(outermost(use.getOriginClass()), use.getDescription()));
+        violations.assertNone();
+    }
+
+    /** Returns the uses that lead from an area of the master or the agent to another area of some modules. */
+    private static Stream<Dependency> usesAmongAreas(String modules) {
+        return CompiledClasses.written()
+                .filter(type ->
+                        type.getName().matches("dev\\.covey\\.(master|agent)\\..*") && AREAS.containsKey(area(type)))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> use.getTargetClass().getName().matches("dev\\.covey\\." + modules + "\\..*")
+                        && AREAS.containsKey(area(use.getTargetClass())));
+    }
+
+    private static boolean mayUse(Dependency use) {
+        String from = area(use.getOriginClass());
+        String to = area(use.getTargetClass());
+        return from.equals(to) || AREAS.getOrDefault(from, Set.of()).contains(to);
+    }
+
+    private static String area(JavaClass type) {
+        return type.getName().split("\\.")[3];
+    }
+
+    private static String outermost(JavaClass type) {
+        return type.getName().split("\\$")[0];
     }
 
     @Test
     void everyEffectHasAHandler() {
-        String wiring = RepositoryFiles.text(Path.of("master/src/main/java/dev/covey/master/wiring/LeaderTerm.java"));
+        String wiring = RepositoryFiles.files("Product.java", "ClusterCore.java").stream()
+                .map(RepositoryFiles::text)
+                .collect(Collectors.joining());
         assertThat(implementations(Effect.class))
                 .isNotEmpty()
-                .allMatch(effect -> wiring.contains("case " + effect.getSimpleName() + " "));
+                .allMatch(effect -> wiring.contains(effect.getSimpleName() + ".class,"));
+    }
+
+    @Test
+    void everySpecificationBelongsToAKind() {
+        assertThat(implementations(ResourceSpec.class))
+                .isNotEmpty()
+                .allMatch(spec -> KindCatalog.ALL.stream().anyMatch(kind -> spec.isAssignableTo(kind.specType())));
     }
 
     @Test

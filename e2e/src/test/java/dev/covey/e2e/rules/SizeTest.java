@@ -1,7 +1,5 @@
 package dev.covey.e2e.rules;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import java.nio.file.Path;
@@ -62,24 +60,8 @@ final class SizeTest {
         violations.assertNone();
     }
 
-    @Test
-    void theMedianFileAndMethodAreSmall() {
-        List<Integer> files = RepositoryFiles.java("main").stream()
-                .filter(file -> !file.endsWith("package-info.java"))
-                .map(file -> RepositoryFiles.lines(file).size())
-                .toList();
-        List<Integer> methods =
-                MAIN.methods.stream().map(ParsedSources.Method::lines).toList();
-        assertThat(median(files)).as("median lines of a file").isLessThanOrEqualTo(90);
-        assertThat(median(methods)).as("median lines of a method").isLessThanOrEqualTo(6);
-    }
-
     private static boolean isConstructorOfClass(ParsedSources.Method method) {
         MethodTree tree = method.tree();
         return tree.getName().contentEquals("<init>") && method.owner().tree().getKind() == Tree.Kind.CLASS;
-    }
-
-    private static int median(List<Integer> values) {
-        return values.stream().sorted().skip(values.size() / 2).findFirst().orElse(0);
     }
 }

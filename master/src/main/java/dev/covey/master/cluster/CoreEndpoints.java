@@ -39,7 +39,7 @@ import dev.covey.master.cluster.notifications.EventView;
 import dev.covey.master.cluster.notifications.MailEndpoints;
 import dev.covey.master.cluster.notifications.SyslogEndpoints;
 import dev.covey.master.cluster.notifications.SyslogSender;
-import dev.covey.master.cluster.notifications.WebhookEndpoints;
+import dev.covey.master.cluster.notifications.WebhookKind;
 import dev.covey.master.cluster.notifications.WebhookSender;
 import dev.covey.master.cluster.operations.ConfirmationEndpoints;
 import dev.covey.master.cluster.operations.OperationEndpoints;
@@ -126,8 +126,9 @@ final class CoreEndpoints {
     private void addSettings() {
         var mail = new EmailSender(seals::open, machine.tasks(), MAIL_TESTED_WITHIN);
         api.add(new MailEndpoints(executor, seals, mail, machine.time()).endpoints());
-        api.add(new WebhookEndpoints(executor, seals, new WebhookSender(seals::open, machine.clock()), machine.time())
-                .endpoints());
+        api.add(
+                new WebhookKind(seals).declare(),
+                WebhookKind.test(executor, new WebhookSender(seals::open, machine.clock())));
         api.add(new SyslogEndpoints(executor, new SyslogSender(machine.tasks()), machine.time()).endpoints());
         api.add(new TimeEndpoints(executor, api.commands(), machine.clusterTime(), ids).endpoints());
         api.add(new AddressEndpoints(executor, seals, outside.host(), new DnsPublisher(seals::open), outside.dnsPorts())

@@ -53,7 +53,7 @@ final class DestinationFieldsTest {
             Map.entry("link.address", LINK + "'address': 'HOST'}}"),
             Map.entry("link.otherAddresses", LINK + "'address': 'a.example', 'otherAddresses': ['HOST']}}"),
             Map.entry("mail server", "{'server': 'ADDRESS', 'from': 'a@example.org', 'to': ['b@example.org']}"),
-            Map.entry("webhook url", "{'url': 'https://HOST/', 'secret': 's'}"),
+            Map.entry("webhooks\\S* url", "{'name': 'w', 'url': 'https://HOST/', 'secret': 's'}"),
             Map.entry("dns-name server", "{'server': 'HOST', 'name': 'a.example', 'keyName': 'k', 'secret': 'AAAA'}"),
             Map.entry("backups endpoint", "{'to': 's3://b', 'endpoint': 'https://HOST'}"),
             Map.entry(

@@ -34,12 +34,15 @@ public final class CoreKinds {
     public static final TypedKind<AuditSpec, NoStatus> AUDIT =
             new TypedKind<>("audit", "audit", AuditSpec.class, NoStatus.class, Kind.Trait.UNNAMED);
 
+    public static final TypedKind<WebhookSpec, NoStatus> WEBHOOK =
+            new TypedKind<>("webhook", "webhooks", WebhookSpec.class, NoStatus.class);
+
     /** Selects the cluster that the store belongs to. */
     public static final Type<OwnClusterSpec, ClusterStatus> OWN_CLUSTER = CLUSTER.variant(OwnClusterSpec.class);
 
     /** All kinds of this class. */
     public static final List<Kind> ALL =
-            List.of(CLUSTER, NODE, JOIN_STRING, OPERATION, EVENT, ADMIN, SESSION, TOKEN, AUDIT);
+            List.of(CLUSTER, NODE, JOIN_STRING, OPERATION, EVENT, ADMIN, SESSION, TOKEN, AUDIT, WEBHOOK);
 
     private CoreKinds() {}
 }

@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  * @param guestAllowedNetworks the private address ranges that instances may reach, if there are any
  * @param backups the backup destination and schedule
  * @param mail the outgoing mail server
- * @param webhook the HTTP receiver of events
  * @param address the address that follows the active master
  * @param acme the issuer of the masters' public certificate
  * @param electionTimeoutMillis 500 to 30,000, if it was changed; see {@link #electionTimeout}
@@ -45,7 +44,7 @@ public record OwnClusterSpec(
         Optional<List<String>> guestAllowedNetworks,
         Optional<BackupSchedule> backups,
         Optional<MailSettings> mail,
-        Optional<WebhookSettings> webhook,
+
         Optional<StableAddress> address,
         Optional<AcmeSettings> acme,
         Optional<Long> electionTimeoutMillis,
@@ -100,7 +99,6 @@ public record OwnClusterSpec(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
                 Optional.empty());
     }
 
@@ -114,7 +112,6 @@ public record OwnClusterSpec(
                 guestAllowedNetworks,
                 backups,
                 mail,
-                webhook,
                 address,
                 acme,
                 electionMillis,
@@ -135,7 +132,6 @@ public record OwnClusterSpec(
                 guestAllowedNetworks,
                 backups,
                 mail,
-                webhook,
                 address,
                 acme,
                 electionTimeoutMillis,
@@ -156,7 +152,6 @@ public record OwnClusterSpec(
                 networks,
                 backups,
                 mail,
-                webhook,
                 address,
                 acme,
                 electionTimeoutMillis,
@@ -177,7 +172,6 @@ public record OwnClusterSpec(
                 guestAllowedNetworks,
                 backups,
                 mail,
-                webhook,
                 address,
                 acme,
                 electionTimeoutMillis,
@@ -198,7 +192,6 @@ public record OwnClusterSpec(
                 guestAllowedNetworks,
                 backups,
                 mail,
-                webhook,
                 address,
                 acme,
                 electionTimeoutMillis,
@@ -219,7 +212,6 @@ public record OwnClusterSpec(
                 guestAllowedNetworks,
                 backups,
                 mail,
-                webhook,
                 address,
                 acme,
                 electionTimeoutMillis,
@@ -240,7 +232,6 @@ public record OwnClusterSpec(
                 guestAllowedNetworks,
                 backups,
                 mail,
-                webhook,
                 address,
                 acme,
                 electionTimeoutMillis,
@@ -284,33 +275,27 @@ public record OwnClusterSpec(
 
     /** Returns a copy with another backup schedule. */
     public OwnClusterSpec with(BackupSchedule schedule) {
-        return copyWith(Optional.of(schedule), mail, webhook, address, acme);
+        return copyWith(Optional.of(schedule), mail, address, acme);
     }
 
     /** Returns a copy with other mail settings. */
     public OwnClusterSpec with(Optional<MailSettings> other) {
-        return copyWith(backups, other, webhook, address, acme);
-    }
-
-    /** Returns a copy with another webhook, or none. */
-    public OwnClusterSpec withWebhook(Optional<WebhookSettings> other) {
-        return copyWith(backups, mail, other, address, acme);
+        return copyWith(backups, other, address, acme);
     }
 
     /** Returns a copy with other ACME settings, or none. */
     public OwnClusterSpec withAcme(Optional<AcmeSettings> other) {
-        return copyWith(backups, mail, webhook, address, other);
+        return copyWith(backups, mail, address, other);
     }
 
     /** Returns a copy with another stable address. */
     public OwnClusterSpec with(StableAddress other) {
-        return copyWith(backups, mail, webhook, Optional.of(other).filter(o -> !o.equals(StableAddress.NONE)), acme);
+        return copyWith(backups, mail, Optional.of(other).filter(o -> !o.equals(StableAddress.NONE)), acme);
     }
 
     private OwnClusterSpec copyWith(
             Optional<BackupSchedule> newBackups,
             Optional<MailSettings> newMail,
-            Optional<WebhookSettings> newWebhook,
             Optional<StableAddress> newAddress,
             Optional<AcmeSettings> newAcme) {
         return new OwnClusterSpec(
@@ -320,7 +305,6 @@ public record OwnClusterSpec(
                 guestAllowedNetworks,
                 newBackups,
                 newMail,
-                newWebhook,
                 newAddress,
                 newAcme,
                 electionTimeoutMillis,

@@ -1,23 +1,67 @@
 package dev.covey.model.cluster;
 
+import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.SealedSecret;
-import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.Setting;
+import dev.covey.model.ValueFormat;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * The webhook that receives the cluster's events.
+ * What an administrator sets on a webhook.
  *
- * @param host the URL's host, for display; the rest of the URL is often secret
- * @param target the URL and the signing secret, separated by a space; sealed
- * @param severity the minimum severity to send
- * @param audit whether it also receives the audit log
- * @param users whether it also receives users' events; absent for false
+ * @param url Where messages are posted. Only its host is shown afterwards, because the rest is often secret.
+ * @param secret What messages are signed with: whsec_ and 24-64 bytes in base64.
+ * @param events Whether it receives the cluster's events.
+ * @param severity The lowest severity of the cluster's events that it receives.
+ * @param audit Whether it receives the entries of the audit log.
+ * @param users Whether it receives users' events: first connected, near the limit, limited, expiring and expired.
+ * @param types The only types of message that it receives, such as node_lost or audit.user.*. Empty for all.
  */
 public record WebhookSettings(
-        String host, SealedSecret target, Severity severity, boolean audit, Optional<Boolean> users) {
+        @Setting(writeOnly = true, label = "URL") @Destination
+        Optional<String> url,
 
+        @Setting(writeOnly = true, option = "--secret-file", format = ValueFormat.FILE)
+        Optional<String> secret,
+
+        @Setting(byDefault = "true") boolean events,
+        @Setting(byDefault = "\"warning\"") EventSpec.Severity severity,
+        @Setting(byDefault = "false") boolean audit,
+        @Setting(byDefault = "false") boolean users,
+
+        @Setting(byDefault = "[]", option = "--type", label = "TYPE")
+        List<String> types) {
     public WebhookSettings {
-        FieldChecks.host("url", host);
+        types = List.copyOf(types);
+        FieldChecks.maxCount("types", types.size(), 64);
+        types.forEach(type -> FieldChecks.that(
+                type.matches("[a-z0-9_.-]{1,64}\\*?"),
+                "types",
+                "a type such as node_lost, or its beginning followed by *",
+                type));
+        FieldChecks.require(
+                events || audit || users,
+                "events",
+                "cannot be turned off unless it receives the audit log or users' events.");
+    }
+
+    /** Returns whether a type of message passes the filter. */
+    public boolean wants(String type) {
+        return types.isEmpty()
+                || types.stream()
+                        .anyMatch(wanted -> wanted.endsWith("*")
+                                ? type.startsWith(wanted.substring(0, wanted.length() - 1))
+                                : type.equals(wanted));
+    }
+
+    /** Returns a copy without the URL and the secret. */
+    public WebhookSettings withoutTarget() {
+        return new WebhookSettings(Optional.empty(), Optional.empty(), events, severity, audit, users, types);
+    }
+
+    @Override
+    public String toString() {
+        return "WebhookSettings[redacted]";
     }
 }

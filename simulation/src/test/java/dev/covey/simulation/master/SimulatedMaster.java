@@ -1,6 +1,7 @@
 package dev.covey.simulation.master;
 
 import dev.covey.master.cluster.MasterContext;
+import dev.covey.master.cluster.ProductSet;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.command.CommandRunner;
@@ -11,7 +12,6 @@ import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobRegistry;
-import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.ControlPlane;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.ResourceCache;
@@ -50,6 +50,7 @@ public final class SimulatedMaster {
             MasterStore store,
             SimulatedQuorum group,
             JobRegistry jobs,
+            ProductSet products,
             SimulatedProcess process) {
         this.store = store;
         this.time = new ClusterTime(body.clock());
@@ -66,7 +67,7 @@ public final class SimulatedMaster {
                                 metrics,
                                 jobs,
                                 job -> process.later(SPAWN, () -> run(job, process)),
-                                AllProducts.DEFAULT),
+                                products),
                         process)
                 .start();
     }

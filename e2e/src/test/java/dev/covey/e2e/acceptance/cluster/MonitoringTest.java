@@ -79,7 +79,7 @@ final class MonitoringTest {
             for (String made : List.of("instance", "image", "flavor", "user", "token", "secret")) {
                 machines.covey(one, "%1$s delete bundled-%1$s --yes".formatted(made));
             }
-            machines.covey(one, "webhook delete --yes");
+            machines.covey(one, "webhook delete pager --yes");
         });
     }
 
@@ -99,7 +99,7 @@ final class MonitoringTest {
 
         host.run("printf planted-value >/tmp/value && tar -C /tmp -cf /tmp/image.tar value");
         machines.covey(host, "secret create bundled-secret --from-file /tmp/value");
-        machines.covey(host, "webhook set https://hook.example.org/planted-path --severity alarm");
+        machines.covey(host, "webhook create pager --url https://hook.example.org/planted-path --severity alarm");
         machines.covey(host, "image import bundled-image /tmp/image.tar");
         machines.covey(host, "flavor create bundled-flavor --cpu 1 --memory 64MiB");
         machines.covey(

@@ -32,13 +32,13 @@ record RowForgery(TestMachines machines, List<LabHost> masters, LabHost witness)
 
     void assertTheAlarmArrives() {
         masters.forEach(master -> master.start("receiver", RECEIVER));
-        machines.covey(masters.getFirst(), "webhook set http://127.0.0.1:9100/ --severity alarm");
+        machines.covey(masters.getFirst(), "webhook create pager --url http://127.0.0.1:9100/ --severity alarm");
 
         witness.run(FORGE);
 
         until("the alarm has arrived", () -> received().contains("forged_rows"));
         assertThat(received()).contains("r/token/x");
-        machines.covey(masters.getFirst(), "webhook delete --yes");
+        machines.covey(masters.getFirst(), "webhook delete pager --yes");
     }
 
     private String received() {

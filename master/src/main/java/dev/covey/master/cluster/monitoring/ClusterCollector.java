@@ -33,7 +33,7 @@ public record ClusterCollector(MetricsPage page, ViewContext views, LinkedCluste
         Resources resources = views.resources();
         resources.ownCluster().flatMap(cluster -> cluster.status()).ifPresent(this::status);
         quorum(views.quorum().view().tolerance(_ -> ""));
-        settings(resources.view());
+        settings(resources);
         certificates(resources);
         backups(BackupHistory.of(resources));
         operations(resources);
@@ -66,7 +66,8 @@ public record ClusterCollector(MetricsPage page, ViewContext views, LinkedCluste
         page.add("covey_quorum_tolerated_failures", "Further voters that may fail.", votes.mayLose());
     }
 
-    private void settings(StoreView view) {
+    private void settings(Resources resources) {
+        StoreView view = resources.view();
         page.add(
                 "covey_cluster_feature_level",
                 "Feature level of the cluster.",
@@ -76,13 +77,15 @@ public record ClusterCollector(MetricsPage page, ViewContext views, LinkedCluste
                 "Whether the firewall is on.",
                 StoredFirewall.read(view).isEnabled());
         page.add("covey_config_files_used_bytes", "Size of the configuration files.", new ConfigTree(view).usedBytes());
-        NotificationController.failures(view)
-                .forEach((channel, failures) -> page.add(
+        NotificationController.failures(resources)
+                .forEach((receiver, failures) -> page.add(
                         "covey_notification_failures",
                         "Failed attempts since the last delivery.",
                         failures,
                         "channel",
-                        channel));
+                        receiver.getFirst(),
+                        "webhook",
+                        receiver.getLast()));
     }
 
     /** During a rotation there are two of a use and name, and the later one counts. */

@@ -4,12 +4,11 @@ import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.AuditSpec;
-import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
-import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.cluster.WebhookSettings;
+import dev.covey.model.cluster.WebhookSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Effect;
 import dev.covey.runtime.control.ReconcileContext;
@@ -20,82 +19,137 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Describes one way to notify administrators of events: which events, how often, and in what message.
+ * Describes one way to notify of events: who receives which events, how often, and in what message.
  *
- * @param name names the controller and the row of its cursor
+ * @param name names the controller, and the rows of its receivers' cursors
  * @param source the kind whose entries it sends: events, or the audit log
- * @param minSeverity the lowest severity that is sent; empty while the channel is not configured
- * @param failure the warning for a failed delivery, to which the cause is appended
+ * @param receivers those that are set up
+ * @param failureReason the reason of the warning for a failed delivery
  * @param message creates the effect that sends one or more events
  */
 record NotificationChannel(
         String name,
         Kind source,
-        Function<Resources, Optional<Severity>> minSeverity,
+        Function<Resources, Stream<Receiver>> receivers,
         Pacing pacing,
-        EventSpec failure,
+        String failureReason,
         MessageFactory message) {
+    /** The events of the log that {@link WebhookOutbox} sends too. */
+    private static final Set<String> OUTBOX_REASONS = Set.of("user_limited", "user_expired");
+
+    /**
+     * One receiver of a channel.
+     *
+     * @param id the last part of its cursor's key
+     * @param subject the key of its resource, as the subject of its failures; empty if it has none
+     * @param failure the sentence for a failed delivery, to which the cause is appended
+     */
+    record Receiver(String id, String subject, String failure, Predicate<EventSpec> wants) {
+        static Receiver only(String failure, Predicate<EventSpec> wants) {
+            return new Receiver("only", "", failure, wants);
+        }
+
+        static Receiver of(Resource<WebhookSpec, NoStatus> webhook, String what, Predicate<EventSpec> wants) {
+            return new Receiver(
+                    webhook.id(),
+                    webhook.key().toString(),
+                    "Cannot deliver %s to webhook '%s'.".formatted(what, webhook.name()),
+                    wants.and(event -> webhook.spec().settings().wants(event.reason())));
+        }
+    }
 
     /** Emails alarms. It waits after the first one, so that related alarms share an email. */
     static final NotificationChannel MAIL = new NotificationChannel(
             "alarms",
             CoreKinds.EVENT,
-            resources -> settings(resources).flatMap(OwnClusterSpec::mail).map(_ -> Severity.ALARM),
+            resources -> resources.ownCluster().flatMap(own -> own.spec().mail()).stream()
+                    .map(_ -> Receiver.only("Alarms cannot be mailed.", event -> event.severity() == Severity.ALARM)),
             new Pacing(Duration.ofSeconds(10), Integer.MAX_VALUE, Duration.ofMinutes(15), seconds(300)),
-            new EventSpec(Severity.WARNING, "mail_failed", "", "Alarms cannot be mailed."),
-            (row, events, cluster) -> new MailEffect(row, AlarmDigest.of(events, cluster)));
+            "mail_failed",
+            (row, _, events, resources) -> new MailEffect(row, AlarmDigest.of(events, resources.needOwnCluster())));
 
-    /** Posts events to the webhook one by one. */
+    /** Posts events to webhooks, one by one. */
     static final NotificationChannel WEBHOOK = new NotificationChannel(
             "webhook",
             CoreKinds.EVENT,
-            resources -> settings(resources).flatMap(OwnClusterSpec::webhook).map(WebhookSettings::severity),
+            resources -> webhooks(resources, WebhookSettings::events)
+                    .map(webhook -> Receiver.of(
+                            webhook,
+                            "an event",
+                            event -> wantsEvent(webhook.spec().settings(), event))),
             new Pacing(Duration.ZERO, 1, Duration.ZERO, seconds(10, 60, 300, 1800)),
-            new EventSpec(Severity.WARNING, "webhook_failed", "", "Cannot deliver an event to the webhook."),
-            (row, events, _) -> new WebhookEffect(row, WebhookMessage.of(events.getLast())));
+            "webhook_failed",
+            (row, receiver, events, _) -> new WebhookEffect(row, receiver.id(), WebhookMessage.of(events.getLast())));
 
-    /** Posts the audit log to the webhook, entry by entry. */
+    /** Posts the audit log to webhooks, entry by entry. */
     static final NotificationChannel AUDIT = new NotificationChannel(
             "audit",
             CoreKinds.AUDIT,
-            resources -> settings(resources)
-                    .flatMap(OwnClusterSpec::webhook)
-                    .filter(WebhookSettings::audit)
-                    .map(_ -> Severity.NOTICE),
+            resources -> webhooks(resources, WebhookSettings::audit)
+                    .map(webhook -> Receiver.of(webhook, "the audit log", _ -> true)),
             WEBHOOK.pacing(),
-            new EventSpec(Severity.WARNING, "audit_webhook_failed", "", "Cannot deliver the audit log to the webhook."),
+            "audit_webhook_failed",
             WEBHOOK.message());
 
     /** Sends the audit log to the syslog server. */
     static final NotificationChannel SYSLOG = new NotificationChannel(
             "syslog",
             CoreKinds.AUDIT,
-            resources -> SyslogTarget.of(resources.view()).map(_ -> Severity.NOTICE),
+            resources -> SyslogTarget.of(resources.view()).stream()
+                    .map(_ -> Receiver.only("Cannot deliver the audit log to syslog.", _ -> true)),
             new Pacing(Duration.ZERO, 100, Duration.ZERO, seconds(10, 60)),
-            new EventSpec(Severity.WARNING, "syslog_failed", "", "Cannot deliver the audit log to syslog."),
-            (row, events, _) -> new SyslogEffect(
+            "syslog_failed",
+            (row, _, events, _) -> new SyslogEffect(
                     row, events.stream().map(WebhookMessage::of).toList()));
 
-    private static Optional<OwnClusterSpec> settings(Resources resources) {
-        return resources.ownCluster().map(Resource::spec);
+    private static Stream<Resource<WebhookSpec, NoStatus>> webhooks(
+            Resources resources, Predicate<WebhookSettings> which) {
+        return resources.list(CoreKinds.WEBHOOK).stream()
+                .filter(webhook -> which.test(webhook.spec().settings()));
+    }
+
+    private static boolean wantsEvent(WebhookSettings settings, EventSpec event) {
+        return event.severity().compareTo(settings.severity()) >= 0
+                && !(settings.users() && OUTBOX_REASONS.contains(event.reason()));
+    }
+
+    /** Returns the prefix of the rows of its receivers' cursors. */
+    String prefix() {
+        return "e/" + name + "/";
+    }
+
+    /**
+     * Returns whether an event reports a failed delivery to this receiver. Sending it that would be a feedback loop.
+     */
+    boolean isFailureOf(Receiver receiver, EventSpec event) {
+        return event.reason().equals(failureReason) && event.subject().equals(receiver.subject());
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    ReconcilePlan failed(String row, NotificationCursor cursor, String cause, ReconcileContext context) {
-
+    ReconcilePlan failed(
+            String row, Receiver receiver, NotificationCursor cursor, String cause, ReconcileContext context) {
         List<Duration> delays = pacing().retryDelays();
         Duration delay = delays.get(Math.min(cursor.failures(), delays.size() - 1));
         TransactionBuilder builder = context.newTransaction();
-        builder.put(row, Json.bytes(cursor.failed(context.time().plus(delay))));
+        builder.put(row, Json.bytes(cursor.failed(cause, context.time().plus(delay))));
         if (cursor.failures() == 0) {
-            EventSpec warning = failure();
             context.event(
-                    builder, new EventSpec(warning.severity(), warning.reason(), "", warning.text() + " " + cause));
+                    builder,
+                    new EventSpec(
+                            Severity.WARNING, failureReason, receiver.subject(), receiver.failure() + " " + cause));
         }
         return ReconcilePlan.of(builder, "a message could not be delivered").withRequeueAfter(delay);
+    }
+
+    /** Creates the effect that sends events. The same events must give the same effect id. */
+    interface MessageFactory {
+        Effect create(String row, Receiver receiver, List<Resource<EventSpec, NoStatus>> events, Resources resources);
     }
 
     /** Returns an entry of its source as an event. */
@@ -121,14 +175,6 @@ record NotificationChannel(
      * @param retryDelays after each consecutive failure; the last one repeats
      */
     record Pacing(Duration batchDelay, int maxEvents, Duration minInterval, List<Duration> retryDelays) {}
-
-    /** Creates the effect that sends events. The same events must give the same effect id. */
-    interface MessageFactory {
-        Effect create(
-                String row,
-                List<Resource<EventSpec, NoStatus>> events,
-                Resource<OwnClusterSpec, ClusterStatus> cluster);
-    }
 
     private static List<Duration> seconds(long... values) {
         return Arrays.stream(values).mapToObj(Duration::ofSeconds).toList();

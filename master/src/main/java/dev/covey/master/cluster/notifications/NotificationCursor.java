@@ -1,31 +1,55 @@
 package dev.covey.master.cluster.notifications;
 
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
- * The stored position of a channel in the event log. Written before a message is sent, and after.
+ * The stored position of one receiver in a log. Written before a message is sent, and after.
  *
  * @param delivered the key of the last event that was delivered or skipped
  * @param sending the key of the last event in the message that is being sent; empty for none
  * @param epoch the leader term in which that message was last sent
  * @param failures the number of consecutive failures
+ * @param error why the last attempt failed; empty if it did not
  * @param notBefore cluster time before which nothing is sent
+ * @param deliveredAt when the receiver last accepted a message
  */
-record NotificationCursor(String delivered, String sending, String epoch, int failures, Instant notBefore) {
+record NotificationCursor(
+        String delivered,
+        String sending,
+        String epoch,
+        int failures,
+        String error,
+        Instant notBefore,
+        Optional<Instant> deliveredAt) {
+    static NotificationCursor after(String event, Instant now) {
+        return new NotificationCursor(event, "", "", 0, "", now, Optional.empty());
+    }
+
+    static Optional<NotificationCursor> of(StoreView view, String row) {
+        return view.get(row).map(stored -> Json.read(stored.value(), NotificationCursor.class));
+    }
 
     boolean isSending() {
         return !sending.isEmpty();
     }
 
     NotificationCursor sendingUpTo(String event, String currentEpoch) {
-        return new NotificationCursor(delivered, event, currentEpoch, failures, notBefore);
+        return new NotificationCursor(delivered, event, currentEpoch, failures, error, notBefore, deliveredAt);
     }
 
-    NotificationCursor advanced(Instant nextMessageAt) {
-        return new NotificationCursor(sending, "", "", 0, nextMessageAt);
+    NotificationCursor accepted(Instant now, Duration pause) {
+        return new NotificationCursor(sending, "", "", 0, "", now.plus(pause), Optional.of(now));
     }
 
-    NotificationCursor failed(Instant retryAt) {
-        return new NotificationCursor(delivered, "", "", failures + 1, retryAt);
+    NotificationCursor skipped(Instant now) {
+        return new NotificationCursor(sending, "", "", 0, "", now, deliveredAt);
+    }
+
+    NotificationCursor failed(String why, Instant retryAt) {
+        return new NotificationCursor(delivered, "", "", failures + 1, why, retryAt, deliveredAt);
     }
 }

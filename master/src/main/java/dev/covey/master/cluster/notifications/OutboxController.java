@@ -1,35 +1,39 @@
 package dev.covey.master.cluster.notifications;
 
-import static dev.covey.master.cluster.notifications.WebhookOutbox.PREFIX;
-
 import dev.covey.model.Key;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.WebhookSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
-import dev.covey.runtime.keyspace.Bytes;
-import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Delivers the messages of the {@link WebhookOutbox}, oldest first and at least once. Uses a single key. */
+/**
+ * Delivers the messages of the {@link WebhookOutbox}, oldest first and at least once. Its keys are the ids of webhooks.
+ */
 public final class OutboxController implements Controller {
-
-    /** About 7 MB. Beyond it, the oldest messages are dropped with a warning. */
+    /** About 7 MB for one webhook. Beyond it, the oldest messages are dropped with a warning. */
     static final int MAX_MESSAGES = 10_000;
 
+    /** The prefix of the rows of the webhooks' cursors. */
+    static final String CURSORS = "e/outbox/";
+
     private static final int DROPPED_AT_ONCE = 500;
-    private static final String ROW = "e/outbox";
 
     @Override
     public String name() {
@@ -38,80 +42,112 @@ public final class OutboxController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(PREFIX, ROW, Key.specPrefix(CoreKinds.CLUSTER));
+        return Set.of(WebhookOutbox.PREFIX, CURSORS, Key.specPrefix(CoreKinds.WEBHOOK));
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.rows(PREFIX), ControllerOutput.rows(ROW));
+        return Set.of(ControllerOutput.rows(WebhookOutbox.PREFIX), ControllerOutput.rows(CURSORS));
     }
 
+    /** Includes deleted webhooks that still have rows. */
     @Override
     public Collection<String> keys(Resources resources) {
-        return List.of(ROW);
+        return Stream.of(WebhookOutbox.PREFIX, CURSORS)
+                .flatMap(prefix -> resources.view().list(prefix).stream())
+                .map(row -> webhookOf(row.key()))
+                .distinct()
+                .toList();
     }
 
     @Override
-    public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        int waiting = context.untrackedView()
-                .keys()
-                .list(KeyRange.prefix(Bytes.of(PREFIX)))
-                .size();
+    public Collection<String> touched(RowChange change, Resources resources) {
+        return List.of(webhookOf(change.key()));
+    }
+
+    /** The id is the third part of the keys of all inputs. */
+    private static String webhookOf(String row) {
+        return row.split("/", 4)[2];
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String id, ReconcileContext context) {
+        Optional<NotificationCursor> stored = NotificationCursor.of(context.view(), CURSORS + id);
+        var webhook = context.untrackedResources()
+                .get(CoreKinds.WEBHOOK, id)
+                .filter(found -> found.spec().settings().users());
+        int waiting = WebhookOutbox.waiting(context.untrackedView(), id);
+        if (webhook.isEmpty()) {
+            return waiting == 0 && stored.isEmpty()
+                    ? ReconcilePlan.NOTHING
+                    : ReconcilePlan.of(
+                            dropOldest(id, context).delete(CURSORS + id), "the webhook no longer wants users' events");
+        }
+        NotificationCursor cursor = stored.orElse(NotificationCursor.after("", context.time()));
+        if (cursor.isSending() && cursor.epoch().equals(context.epoch())) {
+            return follow(webhook.get(), cursor, context);
+        }
+        if (waiting > MAX_MESSAGES) {
+            TransactionBuilder builder = dropOldest(id, context);
+            String text = "Too many users' events wait for webhook '%s'. The oldest %d were dropped."
+                    .formatted(webhook.get().name(), DROPPED_AT_ONCE);
+            context.event(
+                    builder,
+                    new EventSpec(
+                            EventSpec.Severity.WARNING,
+                            "user_events_dropped",
+                            webhook.get().key().toString(),
+                            text));
+            return ReconcilePlan.of(builder, "dropping messages");
+        }
         if (waiting == 0) {
             return ReconcilePlan.NOTHING;
-        }
-        Optional<NotificationCursor> stored =
-                context.view().get(ROW).map(row -> Json.read(row.value(), NotificationCursor.class));
-        NotificationCursor cursor = stored.orElse(new NotificationCursor("", "", "", 0, context.time()));
-        if (cursor.isSending() && cursor.epoch().equals(context.epoch())) {
-            return follow(cursor, context);
-        }
-        boolean enabled = context.untrackedResources()
-                .ownCluster()
-                .filter(own -> WebhookOutbox.isEnabled(own.spec()))
-                .isPresent();
-        if (!enabled || waiting > MAX_MESSAGES) {
-            return drop(enabled, context);
         }
         if (context.time().isBefore(cursor.notBefore())) {
             return ReconcilePlan.later(Duration.between(context.time(), cursor.notBefore()));
         }
-        String oldest = context.untrackedView().list(PREFIX, "", 1).getFirst().key();
+        String oldest = context.untrackedView()
+                .list(WebhookOutbox.prefix(id), "", 1)
+                .getFirst()
+                .key();
         return ReconcilePlan.of(
-                        context.newTransaction().put(ROW, Json.bytes(cursor.sendingUpTo(oldest, context.epoch()))),
+                        context.newTransaction()
+                                .put(CURSORS + id, Json.bytes(cursor.sendingUpTo(oldest, context.epoch()))),
                         "sending a message")
-                .with(delivery(oldest, context));
+                .with(delivery(id, oldest, context));
     }
 
-    private static ReconcilePlan follow(NotificationCursor cursor, ReconcileContext context) {
+    private static ReconcilePlan follow(
+            Resource<WebhookSpec, NoStatus> webhook, NotificationCursor cursor, ReconcileContext context) {
+        String row = CURSORS + webhook.id();
         for (EffectUpdate update : context.news()) {
             if (update instanceof EffectUpdate.Done) {
                 return ReconcilePlan.of(
-                        context.newTransaction().delete(cursor.sending()).delete(ROW), "a message was delivered");
+                        context.newTransaction()
+                                .delete(cursor.sending())
+                                .put(row, Json.bytes(cursor.accepted(context.time(), Duration.ZERO))),
+                        "a message was delivered");
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
-                return NotificationChannel.WEBHOOK.failed(ROW, cursor, problem.message(), context);
+                var receiver = NotificationChannel.Receiver.of(webhook, "a user's event", _ -> true);
+                return NotificationChannel.WEBHOOK.failed(row, receiver, cursor, problem.message(), context);
             }
         }
-        return ReconcilePlan.NOTHING.with(delivery(cursor.sending(), context));
+        return ReconcilePlan.NOTHING.with(delivery(webhook.id(), cursor.sending(), context));
     }
 
-    private static WebhookEffect delivery(String key, ReconcileContext context) {
+    private static WebhookEffect delivery(String id, String key, ReconcileContext context) {
         return new WebhookEffect(
-                ROW, Json.read(context.view().get(key).orElseThrow().value(), WebhookMessage.class));
+                CURSORS + id,
+                id,
+                Json.read(context.view().get(key).orElseThrow().value(), WebhookMessage.class));
     }
 
-    private static ReconcilePlan drop(boolean warns, ReconcileContext context) {
-        List<StoreRow> oldest = context.untrackedView().list(PREFIX, "", DROPPED_AT_ONCE);
-        TransactionBuilder builder = context.newTransaction()
-                .expect(oldest.getFirst().key(), oldest.getFirst().modRevision())
-                .delete(ROW);
+    private static TransactionBuilder dropOldest(String id, ReconcileContext context) {
+        List<StoreRow> oldest = context.untrackedView().list(WebhookOutbox.prefix(id), "", DROPPED_AT_ONCE);
+        TransactionBuilder builder = context.newTransaction();
+        oldest.stream().limit(1).forEach(row -> builder.expect(row.key(), row.modRevision()));
         oldest.forEach(row -> builder.delete(row.key()));
-        if (warns) {
-            String text =
-                    "Too many users' events wait for the webhook. The oldest %d were dropped.".formatted(oldest.size());
-            context.event(builder, new EventSpec(EventSpec.Severity.WARNING, "user_events_dropped", "", text));
-        }
-        return ReconcilePlan.of(builder, "dropping messages");
+        return builder;
     }
 }

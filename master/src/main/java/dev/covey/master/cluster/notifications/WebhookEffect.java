@@ -3,14 +3,19 @@ package dev.covey.master.cluster.notifications;
 import dev.covey.runtime.control.Effect;
 
 /**
- * Delivers one webhook message.
+ * Delivers one message to one webhook.
  *
- * @param row the key of the row that stands for it
+ * @param webhook its id
+ * @param row the key of the row that stands for the delivery; empty for a test
  */
-public record WebhookEffect(String row, WebhookMessage message) implements Effect {
+public record WebhookEffect(String row, String webhook, WebhookMessage message) implements Effect {
+    /** Creates a delivery that no row stands for. */
+    WebhookEffect(String webhook, WebhookMessage message) {
+        this("", webhook, message);
+    }
 
     @Override
     public String id() {
-        return "webhook " + message.id();
+        return "webhook " + webhook + " " + message.id();
     }
 }

@@ -1,15 +1,19 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreView;
 
 /**
- * Holds users' events for the webhook. This is a transactional outbox: a message is stored together with its cause, and
- * deleted once the receiver has accepted it. The event log cannot serve for that, because one day of a large cluster's
- * users would overflow it.
+ * Holds users' events for each webhook that wants them. This is a transactional outbox: a message is stored together
+ * with its cause, and deleted once the receiver has accepted it. The event log cannot serve for that, because one day
+ * of a large cluster's users would overflow it.
  */
 public final class WebhookOutbox {
 
@@ -20,13 +24,29 @@ public final class WebhookOutbox {
 
     private WebhookOutbox() {}
 
-    /** Returns whether the cluster's webhook wants users' events. */
-    public static boolean isEnabled(OwnClusterSpec cluster) {
-        return cluster.webhook().flatMap(WebhookSettings::users).orElse(false);
+    /** Returns whether any webhook wants users' events. */
+    public static boolean isEnabled(Resources resources) {
+        return resources.list(CoreKinds.WEBHOOK).stream()
+                .anyMatch(webhook -> webhook.spec().settings().users());
     }
 
-    /** Adds a message to a transaction. Messages are sent in the order of their ids. */
-    public static void add(TransactionBuilder builder, WebhookMessage message) {
-        builder.expectAbsent(PREFIX + message.id()).put(PREFIX + message.id(), Json.bytes(message));
+    /** Adds a message for each webhook that wants it to a transaction. Messages are sent in the order of their ids. */
+    public static void add(TransactionBuilder builder, Resources resources, WebhookMessage message) {
+        for (var webhook : resources.list(CoreKinds.WEBHOOK)) {
+            WebhookSettings settings = webhook.spec().settings();
+            if (settings.users() && settings.wants(message.event().reason())) {
+                String row = prefix(webhook.id()) + message.id();
+                builder.expectAbsent(row).put(row, Json.bytes(message));
+            }
+        }
+    }
+
+    /** Returns the prefix of the messages for the webhook with this id. */
+    static String prefix(String webhook) {
+        return PREFIX + webhook + "/";
+    }
+
+    static int waiting(StoreView view, String webhook) {
+        return view.keys().list(KeyRange.prefix(Bytes.of(prefix(webhook)))).size();
     }
 }

@@ -5,12 +5,12 @@ import dev.covey.master.platform.outbound.OutboundException;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
+import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.cluster.ClusterStatus;
-import dev.covey.model.cluster.OwnClusterSpec;
-import dev.covey.model.cluster.WebhookSettings;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.WebhookSpec;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
-/** Sends signed messages to the cluster's webhook. Safe for use by many threads. */
+/** Sends signed messages to webhooks. Safe for use by many threads. */
 public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
 
     private static final Duration LONGEST = Duration.ofSeconds(15);
@@ -26,10 +26,8 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
     /** Returns the executor for {@link WebhookEffect}s. A message may be sent again after a failover. */
     public EffectExecutor effector(Executor threads, Store store) {
         return EffectExecutor.blocking(threads, (effect, scope) -> {
-            Resource<OwnClusterSpec, ClusterStatus> cluster =
-                    new Resources(store.view()).ownCluster().orElseThrow();
             scope.confirmNow();
-            return send(cluster, ((WebhookEffect) effect).message());
+            return send(new Resources(store.view()), (WebhookEffect) effect);
         });
     }
 
@@ -39,11 +37,12 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
      * @return the HTTP status as text
      * @throws ProblemException if the receiver rejects it or does not respond
      */
-    public String send(Resource<OwnClusterSpec, ClusterStatus> cluster, WebhookMessage message)
-            throws InterruptedException {
-        WebhookSettings settings = cluster.spec().webhook().orElseThrow(WebhookSender::notSetUp);
-        WebhookTarget target = WebhookTarget.opened(unsealer.open(cluster.key().specRow(), settings.target()));
-        byte[] body = message.body(cluster.name());
+    public String send(Resources resources, WebhookEffect delivery) throws InterruptedException {
+        Resource<WebhookSpec, NoStatus> webhook = resources.require(CoreKinds.WEBHOOK, delivery.webhook());
+        WebhookTarget target = WebhookTarget.opened(
+                unsealer.open(webhook.key().specRow(), webhook.spec().target()));
+        WebhookMessage message = delivery.message();
+        byte[] body = message.body(resources.needOwnCluster().name());
         long seconds = time.instant().getEpochSecond();
         // It follows no redirect: a signed message goes only to the configured URL.
         var request = new OutboundRequest("POST", target.url(), OutboundPolicy.ADMINISTRATOR)
@@ -52,9 +51,9 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
                 .header("webhook-timestamp", String.valueOf(seconds))
                 .header("webhook-signature", target.sign(message.id(), seconds, body))
                 .body(body);
-        int status = status(settings.host(), request);
+        int status = status(target.host(), request);
         if (status / 100 != 2) {
-            throw failed(settings.host(), "it answered with HTTP status " + status);
+            throw failed(target.host(), "it answered with HTTP status " + status);
         }
         return "HTTP status " + status;
     }
@@ -73,10 +72,5 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
     private static ProblemException failed(String host, String found) {
         return new ProblemException(
                 new Problem.Failed("webhook_failed", "'%s' did not accept the message: %s.".formatted(host, found)));
-    }
-
-    private static ProblemException notSetUp() {
-        return new ProblemException(
-                new Problem.Conflict("no_webhook", "No webhook is set up. See 'covey webhook set'."));
     }
 }

@@ -38,7 +38,11 @@ public record WebhookTarget(URI url, byte[] key) {
 
     /** Returns the URL and secret as one string for sealing. */
     public String sealable() {
-        return url + " " + PREFIX + Base64.getEncoder().encodeToString(key);
+        return url + " " + secret();
+    }
+
+    String secret() {
+        return PREFIX + Base64.getEncoder().encodeToString(key);
     }
 
     private static URI url(String text) {

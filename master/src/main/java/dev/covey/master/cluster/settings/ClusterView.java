@@ -9,7 +9,6 @@ import dev.covey.master.cluster.fleet.LinkOfClusterView;
 import dev.covey.master.cluster.fleet.LinkedClusterHealth;
 import dev.covey.master.cluster.fleet.LinkedClusterSnapshot;
 import dev.covey.master.cluster.notifications.MailView;
-import dev.covey.master.cluster.notifications.WebhookView;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.capacity.StoreCapacity;
@@ -75,7 +74,7 @@ public record ClusterView(
         List<Integer> firewallPorts,
         String caDigest,
         @OmittedIfEmpty Optional<MailView> mail,
-        @OmittedIfEmpty Optional<WebhookView> webhook,
+
         @OmittedIfEmpty Optional<AddressView> address,
         @OmittedIfEmpty Optional<AcmeView> acme,
         ClusterStatus status,
@@ -170,12 +169,6 @@ public record ClusterView(
                 settings.firewallPorts(),
                 spec.remote().map(RemoteCluster::caDigest).orElseGet(context::caDigest),
                 settings.mail().map(MailView::of),
-                settings.webhook()
-                        .map(hook -> new WebhookView(
-                                hook.host(),
-                                hook.severity(),
-                                hook.audit(),
-                                hook.users().orElse(false))),
                 settings.address().map(address -> AddressView.of(address, view)),
                 settings.acme().map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
                 tombstone

@@ -2,6 +2,7 @@ package dev.covey.master.cluster.watch;
 
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
 import dev.covey.master.cluster.membership.UsageMark;
+import dev.covey.master.cluster.notifications.WebhookView;
 import dev.covey.master.platform.api.EventStreamSource;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.QuorumState;
@@ -246,6 +247,9 @@ final class WatchStream {
             change.ownKey().ifPresent(keys::add);
             change.clusterIfCounted(CoreKinds.NODE).forEach(keys::add);
             change.idBelow(UsageMark.PREFIX).ifPresent(node -> keys.add(new Key(CoreKinds.NODE, node)));
+            WebhookView.cursorPrefixes()
+                    .flatMap(prefix -> change.idBelow(prefix).stream())
+                    .forEach(webhook -> keys.add(new Key(CoreKinds.WEBHOOK, webhook)));
             affected.forEach(rule -> rule.apply(change).forEach(keys::add));
         }
         keys.removeIf(key -> !options.kinds().contains(key.kind()));

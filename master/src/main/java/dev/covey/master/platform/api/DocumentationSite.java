@@ -83,7 +83,7 @@ public final class DocumentationSite {
                             case "upgrade_refused" -> "docs/upgrading.md#when-it-goes-wrong";
                             case "no_acme", "acme_failed" -> "docs/servers.md#get-a-certificate-that-apps-trust";
                             case "no_mail", "mail_failed" -> "docs/servers.md#get-codes-and-alarms-by-mail";
-                            case "no_webhook", "webhook_failed" -> "docs/servers.md#send-events-to-a-pager-or-chat";
+                            case "webhook_failed" -> "docs/servers.md#send-events-to-a-pager-or-chat";
                             case "no_syslog", "syslog_failed" -> "docs/access.md#keep-the-audit-log";
                             case "ssh_unreachable", "ssh_login_refused", "host_key_changed" ->
                                 "docs/servers.md#add-a-server-over-ssh";

@@ -33,6 +33,7 @@ public final class UserLimitController implements Controller {
 
     private static final String USER = Key.specPrefix(VpnKinds.USER);
     private static final String PLAN = Key.specPrefix(VpnKinds.PLAN);
+    private static final String WEBHOOK = Key.specPrefix(CoreKinds.WEBHOOK);
     private static final String CLUSTER = Key.specPrefix(CoreKinds.CLUSTER);
 
     /** Maps counter numbers to ids of users whom traffic can change. Only used to trigger reconciliation. */
@@ -48,7 +49,7 @@ public final class UserLimitController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(USER, UsageCounter.PREFIX, PLAN, CLUSTER, QuotaPeriod.PREFIX);
+        return Set.of(USER, UsageCounter.PREFIX, PLAN, CLUSTER, WEBHOOK, QuotaPeriod.PREFIX);
     }
 
     @Override
@@ -67,7 +68,7 @@ public final class UserLimitController implements Controller {
 
     @Override
     public Collection<String> touched(RowChange change, Resources resources) {
-        if (change.key().startsWith(QuotaPeriod.PREFIX)) {
+        if (change.key().startsWith(QuotaPeriod.PREFIX) || change.key().startsWith(WEBHOOK)) {
             return List.of(EVERY_KEY);
         }
         if (change.key().startsWith(PLAN) || change.key().startsWith(CLUSTER)) {
@@ -96,7 +97,7 @@ public final class UserLimitController implements Controller {
                 UsageCounter.of(context.view(), number),
                 OwnedUserIndex.isOwnerOverQuota(context.view(), user.spec().settings()),
                 context.time().atZone(cluster.zone()),
-                WebhookOutbox.isEnabled(cluster));
+                WebhookOutbox.isEnabled(context.untrackedResources()));
         if (next.spec().settings().dataLimitBytes() > 0
                 || next.status().unusedAtBytes().isPresent()) {
             metered.put(number, user.id());
@@ -139,6 +140,7 @@ public final class UserLimitController implements Controller {
         for (int i = 0; i < next.events().size(); i++) {
             WebhookOutbox.add(
                     builder,
+                    context.untrackedResources(),
                     new WebhookMessage(
                             context.id(user.id()) + "-" + i,
                             context.time(),

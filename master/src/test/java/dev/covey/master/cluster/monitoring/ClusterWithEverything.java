@@ -84,7 +84,9 @@ final class ClusterWithEverything {
                         new OperationStatus(OperationStatus.State.SUCCEEDED, 1, List.of(), List.of(), ""));
         put(StoreCapacity.ROW, new StoreCapacity("master-1", 1L << 30));
         put(ObservedCertificates.row(NODE), new ObservedCertificates("master-1", List.of(own, authority), List.of()));
-        put("e/webhook", Map.of("delivered", "", "sending", "", "epoch", "", "failures", 3, "notBefore", now));
+        put(
+                "e/syslog/only",
+                Map.of("delivered", "", "sending", "", "epoch", "", "failures", 3, "error", "", "notBefore", now));
     }
 
     private void vpn() {

@@ -65,7 +65,7 @@ final class PrometheusMetricsTest {
                         "covey_inbound_traffic_bytes_total{inbound=\"entry\",node=\"master-1\"} 600.0",
                         "covey_load_balancer_errors_total{name=\"shop\",node=\"master-1\"} 4.0",
                         "covey_instance_memory_used_bytes{name=\"db\"} 4096.0",
-                        "covey_notification_failures{channel=\"webhook\"} 3.0",
+                        "covey_notification_failures{channel=\"syslog\",webhook=\"\"} 3.0",
                         "covey_resources{kind=\"users\"} 2.0");
     }
 

@@ -3,7 +3,10 @@ package dev.covey.master.cluster.notifications;
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.WebhookSettings;
+import dev.covey.model.cluster.WebhookSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -33,10 +36,13 @@ public final class AlarmReceiver {
             String url = "http://127.0.0.1:" + server.getAddress().getPort();
             api.start()
                     .root()
-                    .send("PUT webhook {'url': '%s', 'secret': '%s', 'severity': 'alarm'}".formatted(url, SECRET));
-            var cluster = new Resources(api.store.view()).needOwnCluster();
+                    .send("POST webhooks {'name': 'pager', 'url': '%s', 'secret': '%s', 'severity': 'alarm'}"
+                            .formatted(url, SECRET));
+            WebhookSpec webhook = new Resources(api.store.view())
+                    .find(CoreKinds.WEBHOOK, "pager")
+                    .spec();
             var engine = new EngineFixture(NotificationController.webhook());
-            engine.seed.create("c", cluster.spec());
+            engine.seed.cluster("c").create("pager", webhook);
             engine.settle().pass(Duration.ofSeconds(1));
             for (var event : new Resources(events).list(CoreKinds.EVENT)) {
                 var meta = ResourceMeta.first(event.id(), event.id(), engine.time.now());
@@ -45,7 +51,7 @@ public final class AlarmReceiver {
             var sender = new WebhookSender((_, secret) -> ResourceSeeder.open(secret), api.time);
             for (int i = 0; i < engine.pass(Duration.ofSeconds(30)).started.size(); i++) {
                 var started = engine.started.get(i);
-                started.end().complete(sender.send(cluster, ((WebhookEffect) started.effect()).message()));
+                started.end().complete(sender.send(engine.resources(), (WebhookEffect) started.effect()));
             }
             return texts;
         } catch (InterruptedException e) {
@@ -71,5 +77,15 @@ public final class AlarmReceiver {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Returns a webhook with some settings, which are written as JSON with single quotes. Nothing listens at its URL.
+     */
+    public static WebhookSpec webhook(String settings) {
+        return new WebhookSpec(
+                Json.read(Json.utf8(settings.replace('\'', '"')), WebhookSettings.class),
+                "example.org",
+                new SealedSecret("x"));
     }
 }

@@ -2,26 +2,21 @@ package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.AuditSpec;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
-import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AuditWebhookTest {
     private final EngineFixture bench = new EngineFixture(NotificationController.audit());
 
     private void setUp(boolean audit) {
-        var settings =
-                new WebhookSettings("example.org", new SealedSecret("x"), Severity.ALARM, audit, Optional.empty());
-        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(settings)));
+        bench.seed.change(CoreKinds.WEBHOOK, "siem", _ -> AlarmReceiver.webhook("{'audit': %s}".formatted(audit)));
         bench.settle();
     }
 
@@ -37,7 +32,7 @@ class AuditWebhookTest {
 
     @Test
     void entriesAreSentInOrderFromWhenThatIsTurnedOn() {
-        bench.seed.cluster("c");
+        bench.seed.cluster("c").create("siem", AlarmReceiver.webhook("{}"));
         setUp(false);
         audited("user.create");
         setUp(true);

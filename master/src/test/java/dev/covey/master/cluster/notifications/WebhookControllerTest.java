@@ -4,21 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
-import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WebhookControllerTest {
-    private static final WebhookSettings SETTINGS =
-            new WebhookSettings("example.org", new SealedSecret("x"), Severity.WARNING, false, Optional.empty());
 
     private final EngineFixture bench = new EngineFixture(NotificationController.webhook());
     private int events;
@@ -32,7 +28,7 @@ class WebhookControllerTest {
 
     private void isSetUp() {
         bench.seed.cluster("c");
-        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(SETTINGS)));
+        bench.seed.create("pager", AlarmReceiver.webhook("{}"));
         bench.settle();
     }
 
@@ -110,5 +106,37 @@ class WebhookControllerTest {
         taken();
         bench.newTerm();
         assertThat(bench.started).hasSize(2);
+    }
+
+    private List<String> sentTo(String webhook) {
+        return bench.started.stream()
+                .map(started -> (WebhookEffect) started.effect())
+                .filter(effect -> effect.webhook().equals(webhook))
+                .map(effect -> effect.message().event().reason())
+                .toList();
+    }
+
+    @Test
+    void aWebhookThatFailsHoldsUpNoOtherAndIsReportedToTheOthers() {
+        isSetUp();
+        bench.seed.create("chat", AlarmReceiver.webhook("{'types': ['webhook_*']}"));
+        bench.seed.create("shop", AlarmReceiver.webhook("{'events': false, 'users': true}"));
+        bench.settle();
+        happens(Severity.ALARM, "node x is lost");
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
+        failed();
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
+
+        assertThat(sentTo("pager")).containsExactly("test");
+        assertThat(sentTo("chat")).containsExactly("webhook_failed");
+        assertThat(sentTo("shop")).isEmpty();
+        assertThat(last().event().text()).isEqualTo("Cannot deliver an event to webhook 'pager'. no route");
+        assertThat(NotificationController.failures(bench.resources()))
+                .containsOnly(Map.entry(List.of("webhook", "pager"), 1), Map.entry(List.of("webhook", "chat"), 0));
+
+        bench.seed.commit(new TransactionBuilder(bench.store.view())
+                .delete(bench.resources().require(CoreKinds.WEBHOOK, "pager")));
+        assertThat(NotificationController.failures(bench.settle().resources()))
+                .containsOnlyKeys(List.of(List.of("webhook", "chat")));
     }
 }

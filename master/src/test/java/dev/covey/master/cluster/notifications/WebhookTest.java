@@ -9,6 +9,9 @@ import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.limits.UserLimitController;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
+import dev.covey.model.Key;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.WebhookSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -20,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -34,7 +38,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class WebhookTest {
     private static final String CLUSTER = "/v1/clusters/self";
-    private static final String WEBHOOK = CLUSTER + "/webhook";
+    private static final String ALL = CLUSTER + "/webhooks";
+    private static final String WEBHOOK = ALL + "/pager";
     private static final byte[] KEY = "thirty-two bytes are long enough".getBytes(StandardCharsets.UTF_8);
     private static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(KEY);
 
@@ -79,15 +84,14 @@ final class WebhookTest {
 
     private String settings() {
         return """
-        {"url":"http://127.0.0.1:%d/hidden-path","secret":"%s"}\
+        {"name":"pager","url":"http://127.0.0.1:%d/hidden-path","secret":"%s"}\
         """.formatted(server.getAddress().getPort(), SECRET);
     }
 
     @Test
     void aMessageIsSignedAsStandardWebhooksSpecifies() throws Exception {
-        assertThat(root.post(WEBHOOK + ":test", "").code()).isEqualTo("no_webhook");
-        assertThat(root.put(WEBHOOK, settings()).json().at("/webhook/host").asString())
-                .isEqualTo("127.0.0.1");
+        assertThat(root.post(WEBHOOK + ":test", "").code()).isEqualTo("not_found");
+        assertThat(root.post(ALL, settings()).json().at("/host").asString()).isEqualTo("127.0.0.1");
         assertThat(root.post(WEBHOOK + ":test", "").json().path("answer").asString())
                 .isEqualTo("HTTP status 204");
 
@@ -102,13 +106,13 @@ final class WebhookTest {
                 .isEqualTo("root@m1 asked for this test.");
 
         assertThat(root.delete(WEBHOOK).status()).isEqualTo(204);
-        assertThat(root.get(CLUSTER).json().has("webhook")).isFalse();
+        assertThat(root.get(WEBHOOK).status()).isEqualTo(404);
     }
 
     @Test
     void neitherAddressNorSecretIsShown() {
-        assertThat(root.put(WEBHOOK, settings()).text()).doesNotContain("hidden-path", SECRET);
-        assertThat(root.get(CLUSTER).text() + root.get("/v1/audit").text()).doesNotContain("hidden-path", SECRET);
+        assertThat(root.post(ALL, settings()).text()).doesNotContain("hidden-path", SECRET);
+        assertThat(root.get(ALL).text() + root.get("/v1/audit").text()).doesNotContain("hidden-path", SECRET);
         for (String bad : new String[] {
             settings().replace("127.0.0.1", "example.org"),
             settings().replace("http://", "file://"),
@@ -117,7 +121,7 @@ final class WebhookTest {
             settings().replace(SECRET, "whsec_c2hvcnQ="),
             settings().replace("}", ",\"severity\":\"loud\"}"),
         }) {
-            TestApiClient.Answer refused = root.put(WEBHOOK, bad);
+            TestApiClient.Answer refused = root.post(ALL, bad.replace("pager", "other"));
             assertThat(refused.status()).as(bad).isEqualTo(400);
             assertThat(refused.text()).doesNotContain("hidden-path", "c2hvcnQ");
         }
@@ -125,7 +129,7 @@ final class WebhookTest {
 
     @Test
     void aNon2xxResponseFailsTheDelivery() {
-        root.put(WEBHOOK, settings());
+        root.post(ALL, settings());
         for (int status : new int[] {302, 410, 500}) {
             answer = status;
             TestApiClient.Answer refused = root.post(WEBHOOK + ":test", "");
@@ -139,15 +143,17 @@ final class WebhookTest {
     void aUsersEventsReachTheReceiverOnceWithTheirAccount() throws Exception {
         var bench =
                 new EngineFixture(new UserLimitController(), new OutboxController(), NotificationController.webhook());
-        root.put(WEBHOOK, settings().replace("}", ",\"users\":true,\"severity\":\"notice\"}"));
-        var cluster = new Resources(fixture.store.view()).needOwnCluster();
-        bench.seed.create("c", cluster.spec()).create("ben", ResourceSeeder.userSpec(1, 10, Optional.empty()));
+        root.post(ALL, settings().replace("}", ",\"users\":true,\"severity\":\"notice\"}"));
+        WebhookSpec webhook = new Resources(fixture.store.view())
+                .find(CoreKinds.WEBHOOK, "pager")
+                .spec();
+        bench.seed.cluster("c").create("shop", webhook).create("ben", ResourceSeeder.userSpec(1, 10, Optional.empty()));
         bench.settle().seed.commit(new TransactionBuilder(bench.store.view()).put(new UsageCounter(0, 12, 12).put(1)));
         var sender = new WebhookSender((_, secret) -> ResourceSeeder.open(secret), fixture.time);
 
         for (int i = 0; i < bench.pass(Duration.ofSeconds(5)).started.size(); i++) {
             var started = bench.started.get(i);
-            started.end().complete(sender.send(cluster, ((WebhookEffect) started.effect()).message()));
+            started.end().complete(sender.send(bench.resources(), (WebhookEffect) started.effect()));
         }
 
         assertThat(taken)
@@ -160,5 +166,30 @@ final class WebhookTest {
                 .extracting(message ->
                         Json.readTree(Json.utf8(message.body())).path("type").asString())
                 .containsExactly("user_first_connected", "user_limited");
+    }
+
+    @Test
+    void aSecondWebhookLeavesTheFirstAloneAndAnUpdateKeepsWhatItDoesNotName() throws Exception {
+        String other = "whsec_" + "B".repeat(32);
+        root.post(ALL, settings());
+        root.post(ALL, settings().replace("pager", "shop").replace(SECRET, other));
+        Map<String, Long> before = fixture.rowRevisions();
+        root.send("PATCH webhooks/pager " + settings());
+        assertThat(fixture.rowRevisions())
+                .as("the same URL and secret change nothing")
+                .isEqualTo(before);
+        root.send("PATCH webhooks/shop {'url': 'http://127.0.0.1:%d/moved', 'users': true}"
+                .formatted(server.getAddress().getPort()));
+
+        for (var each : Map.of("pager", SECRET, "shop", other).entrySet()) {
+            root.post(ALL + "/" + each.getKey() + ":test", "");
+            Taken message = taken.take();
+            assertThat(message.signature())
+                    .isEqualTo(WebhookTarget.of("https://example.org", each.getValue())
+                            .sign(message.id(), Long.parseLong(message.time()), Json.utf8(message.body())));
+        }
+        assertThat(root.get(ALL).json().findValuesAsString("users")).containsExactly("false", "true");
+        assertThat(fixture.store.view().list(Key.specPrefix(CoreKinds.WEBHOOK)))
+                .noneMatch(row -> new String(row.value(), StandardCharsets.UTF_8).contains("\"url\":\""));
     }
 }

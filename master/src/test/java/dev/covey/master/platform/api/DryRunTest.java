@@ -111,7 +111,7 @@ final class DryRunTest {
 
     @Test
     void anActionWithoutACommandIsOnlyDescribed() {
-        for (String action : List.of("/mail:test", "/webhook:test", "/time:set")) {
+        for (String action : List.of("/mail:test", "/time:set")) {
             assertThat(plan("POST", SELF + action, "{}").path("effects"))
                     .as(action)
                     .hasSize(1);

@@ -2,13 +2,11 @@ package dev.covey.master.vpn.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.notifications.AlarmReceiver;
 import dev.covey.master.cluster.notifications.OutboxController;
 import dev.covey.master.cluster.notifications.WebhookEffect;
 import dev.covey.master.cluster.notifications.WebhookMessage;
-import dev.covey.model.SealedSecret;
-import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.OwnClusterSpec;
-import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.UserSettings;
 import dev.covey.model.vpn.UserSpec;
@@ -110,14 +108,10 @@ final class SimulatedYearTest {
     }
 
     private void createUsers() {
-        var webhook = new WebhookSettings(
-                "example.org", new SealedSecret("x"), EventSpec.Severity.ALARM, false, Optional.of(true));
+
         new ResourceSeeder(store())
-                .create(
-                        "c",
-                        OwnClusterSpec.initial("")
-                                .withTimeZone(Optional.of("Europe/Berlin"))
-                                .withWebhook(Optional.of(webhook)));
+                .create("c", OwnClusterSpec.initial("").withTimeZone(Optional.of("Europe/Berlin")))
+                .create("shop", AlarmReceiver.webhook("{'users': true}"));
         user("daily", "'reset':'daily'", midnight(_ -> true));
         user("weekly", "'reset':'weekly'", midnight(day -> day.getDayOfWeek() == DayOfWeek.MONDAY));
         user("sunday", "'reset':'weekly:sunday'", midnight(day -> day.getDayOfWeek() == DayOfWeek.SUNDAY));

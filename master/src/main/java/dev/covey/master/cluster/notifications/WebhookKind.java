@@ -1,0 +1,119 @@
+package dev.covey.master.cluster.notifications;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.ValueFormat;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.WebhookSettings;
+import dev.covey.model.cluster.WebhookSpec;
+import dev.covey.runtime.resource.Resources;
+
+/** Webhooks, the HTTP receivers of events. Each has its own filter, secret and state of delivery. */
+public record WebhookKind(StoreSealer seals) {
+    /** Returns the declaration. */
+    public ResourceKind<WebhookSpec, NoStatus> declare() {
+        return ResourceKind.of(CoreKinds.WEBHOOK, WebhookView.class, WebhookView::of)
+                .settings(ResourceSettings.within(
+                                WebhookSettings.class, WebhookSpec::settings, WebhookSpec::withSettings, this::create)
+                        .completing(this::retarget)
+                        .check((_, change) -> checkCount(change)))
+                .afterCreation("Try it with: covey webhook test %s")
+                .delete("Deletes a webhook, and the messages that wait for it.")
+                .columns(
+                        "Manages the webhooks that receive events.",
+                        Column.of("Host", "host"),
+                        Column.text("Receives", "[{events:events/} from {severity}][ {audit:audit/}][ {users:users/}]"),
+                        Column.of("Types", "types").orElse("all").detail(),
+                        Column.of("Delivered", "delivery.deliveredAt", ValueFormat.DATE),
+                        Column.of("Failures", "delivery.failures"),
+                        Column.of("Waiting user events", "delivery.waitingUserEvents")
+                                .detail(),
+                        Column.of("Error", "delivery.error"));
+    }
+
+    /** Returns the endpoint that sends a test message. */
+    public static ApiEndpoint test(CommandExecutor executor, WebhookSender sender) {
+        return ApiEndpoint.writes(
+                RequestMethod.POST,
+                ApiEndpoint.SELF + "/webhooks/{webhook}:test",
+                AccessLevel.ADMIN,
+                EndpointDoc.reads(
+                        "webhooks", "Sends a test event and returns the webhook's response.", WebhookAnswerView.class),
+                call -> {
+                    Resources resources = executor.reader().local();
+                    String id = resources
+                            .find(CoreKinds.WEBHOOK, call.variable("webhook"))
+                            .id();
+                    call.endDryRun("A test event is sent.");
+                    String text = "%s asked for this test."
+                            .formatted(call.caller().actor().name());
+                    var message = new WebhookMessage(
+                            "test-" + call.requestId(),
+                            executor.live().time().instant(),
+                            new EventSpec(EventSpec.Severity.NOTICE, "test", "", text));
+                    try {
+                        return ApiResponse.json(
+                                new WebhookAnswerView(sender.send(resources, new WebhookEffect(id, message))));
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                        throw new ProblemException(new Problem.Unknown(call.requestId()));
+                    }
+                });
+    }
+
+    /** The receiver's reply to a test. */
+    record WebhookAnswerView(String answer) {}
+
+    private WebhookSpec create(WebhookSettings settings, ResourceChange change) {
+        FieldChecks.require(settings.url().isPresent(), "url", "is required.");
+        FieldChecks.require(settings.secret().isPresent(), "secret", "is required.");
+        return sealed(
+                settings,
+                WebhookTarget.of(settings.url().orElseThrow(), settings.secret().orElseThrow()),
+                change);
+    }
+
+    /** Takes a new URL or secret out of the settings. The same values change nothing. */
+    private WebhookSpec retarget(WebhookSpec spec, ResourceChange change) {
+        WebhookSettings given = spec.settings();
+        if (given.url().isEmpty() && given.secret().isEmpty()) {
+            return spec;
+        }
+        WebhookTarget old = WebhookTarget.opened(seals.open(change.key().specRow(), spec.target()));
+        WebhookTarget next = WebhookTarget.of(
+                given.url().orElse(old.url().toString()), given.secret().orElse(old.secret()));
+        return next.sealable().equals(old.sealable())
+                ? spec.withSettings(given.withoutTarget())
+                : sealed(given, next, change);
+    }
+
+    private WebhookSpec sealed(WebhookSettings settings, WebhookTarget target, ResourceChange change) {
+        return new WebhookSpec(
+                settings.withoutTarget(), target.host(), seals.seal(change.key().specRow(), target.sealable()));
+    }
+
+    private static void checkCount(ResourceChange change) {
+        var ids = change.resources().view().ids(CoreKinds.WEBHOOK);
+        if (ids.size() >= WebhookSpec.MAX_WEBHOOKS && !ids.contains(change.key().id())) {
+            throw new ProblemException(new Problem.LimitReached(
+                    "too_many_webhooks",
+                    "A cluster can have %d webhooks. Delete one first.".formatted(WebhookSpec.MAX_WEBHOOKS)));
+        }
+        change.builder().expectUnchanged(Key.specPrefix(CoreKinds.WEBHOOK));
+    }
+}
