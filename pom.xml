@@ -29,12 +29,14 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.proc>none</maven.compiler.proc>
     <!-- Makes every jar reproducible: entries carry this time, not the time of the build. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <record-builder.version>52</record-builder.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jackson.version>3.2.4</jackson.version>
     <jetty.version>12.1.15</jetty.version>
@@ -71,6 +73,7 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><version>${record-builder.version}</version><scope>provided</scope></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId><version>${project.version}</version></dependency>
@@ -155,6 +158,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
+          <configuration>
+            <!-- Generates the copy methods of records. Only the modules that set maven.compiler.proc run it. -->
+            <annotationProcessorPaths>
+              <path><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-processor</artifactId><version>${record-builder.version}</version></path>
+            </annotationProcessorPaths>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

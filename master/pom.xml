@@ -7,7 +7,11 @@
   <artifactId>covey-master</artifactId>
   <description>The management of a cluster.</description>
 
+  <properties>
+    <maven.compiler.proc>full</maven.compiler.proc>
+  </properties>
   <dependencies>
+    <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-wire</artifactId></dependency>

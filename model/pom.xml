@@ -7,7 +7,11 @@
   <artifactId>covey-model</artifactId>
   <description>The nouns of a cluster and what a refusal says of them.</description>
 
+  <properties>
+    <maven.compiler.proc>full</maven.compiler.proc>
+  </properties>
   <dependencies>
+    <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

@@ -12,7 +12,9 @@ import java.util.Map;
  * @param createdAt cluster time
  * @param labels at most 32, keys and values at most 63 characters
  */
-public record ResourceMeta(String id, String name, long generation, Instant createdAt, Map<String, String> labels) {
+@Copyable
+public record ResourceMeta(String id, String name, long generation, Instant createdAt, Map<String, String> labels)
+        implements ResourceMetaBuilder.With {
 
     private static final int MAX_LABELS = 32;
 
@@ -35,16 +37,16 @@ public record ResourceMeta(String id, String name, long generation, Instant crea
 
     /** Returns a copy with the next generation. */
     public ResourceMeta next() {
-        return new ResourceMeta(id, name, generation + 1, createdAt, labels);
+        return withGeneration(generation + 1);
     }
 
     /** Returns a copy with the given name. */
     public ResourceMeta named(String other) {
-        return new ResourceMeta(id, other, generation, createdAt, labels);
+        return withName(other);
     }
 
     /** Returns a copy with the given labels. */
     public ResourceMeta labelled(Map<String, String> others) {
-        return new ResourceMeta(id, name, generation, createdAt, others);
+        return withLabels(others);
     }
 }

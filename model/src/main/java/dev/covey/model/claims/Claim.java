@@ -1,5 +1,6 @@
 package dev.covey.model.claims;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.net.CidrBlock;
@@ -12,7 +13,9 @@ import java.util.Locale;
  *     name that belongs to the whole cluster
  * @param mayWait whether it can be made while another program has the port, because it does not listen yet
  */
-public record Claim(ClaimedItem item, String node, ClaimUse use, Owner owner, boolean mayWait) {
+@Copyable
+public record Claim(ClaimedItem item, String node, ClaimUse use, Owner owner, boolean mayWait)
+        implements ClaimBuilder.With {
 
     /**
      * Who makes claims.
@@ -54,12 +57,12 @@ public record Claim(ClaimedItem item, String node, ClaimUse use, Owner owner, bo
 
     /** Returns a copy that may or may not wait for another program to release its port. */
     public Claim waiting(boolean waits) {
-        return new Claim(item, node, use, owner, waits);
+        return withMayWait(waits);
     }
 
     /** Returns a copy for a node. */
     public Claim on(String other) {
-        return new Claim(item, other, use, owner, mayWait);
+        return withNode(other);
     }
 
     /** Returns whether it is for a port on a worker that is not chosen yet. */

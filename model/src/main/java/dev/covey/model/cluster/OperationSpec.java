@@ -1,5 +1,6 @@
 package dev.covey.model.cluster;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Set;
  * @param cancelled true once cancellation was requested
  * @param confirmation the code required before it starts, if any
  */
+@Copyable
 public record OperationSpec(
         String type,
         String subject,
@@ -24,7 +26,7 @@ public record OperationSpec(
         int attempt,
         boolean cancelled,
         Optional<ConfirmationCode> confirmation)
-        implements ResourceSpec {
+        implements ResourceSpec, OperationSpecBuilder.With {
 
     /** The type of operation that moves the control plane to another node. It locks the topology. */
     public static final String MASTER_SWAP = "master-swap";
@@ -77,16 +79,16 @@ public record OperationSpec(
 
     /** Returns a copy with cancellation requested. */
     public OperationSpec asCancelled() {
-        return new OperationSpec(type, subject, actor, parameters, attempt, true, confirmation);
+        return withCancelled(true);
     }
 
     /** Returns a copy for the next attempt. */
     public OperationSpec nextAttempt() {
-        return new OperationSpec(type, subject, actor, parameters, attempt + 1, false, confirmation);
+        return with().attempt(attempt + 1).cancelled(false).build();
     }
 
     /** Returns a copy with the given confirmation state. */
     public OperationSpec with(ConfirmationCode other) {
-        return new OperationSpec(type, subject, actor, parameters, attempt, cancelled, Optional.of(other));
+        return withConfirmation(Optional.of(other));
     }
 }

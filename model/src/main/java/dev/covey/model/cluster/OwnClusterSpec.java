@@ -1,5 +1,6 @@
 package dev.covey.model.cluster;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * @param failover leases and planned absences, if that was changed; see {@link #failoverSettings}
  * @param operatorAddresses the ranges in which operators may choose floating addresses and networks, if there are any
  */
+@Copyable
 public record OwnClusterSpec(
         String profileTitle,
         String supportUrl,
@@ -54,7 +56,7 @@ public record OwnClusterSpec(
         Optional<String> timeZone,
         Optional<FailoverSettings> failover,
         Optional<List<String>> operatorAddresses)
-        implements ClusterSpec, Claimant {
+        implements ClusterSpec, Claimant, OwnClusterSpecBuilder.With {
 
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(2);
@@ -105,142 +107,26 @@ public record OwnClusterSpec(
     /** Returns a copy with the settings that {@code covey cluster update} changes. */
     public OwnClusterSpec withSettings(
             String title, String url, Optional<Long> electionMillis, Optional<Long> nodeMillis) {
-        return new OwnClusterSpec(
-                title,
-                url,
-                firewallPorts,
-                guestAllowedNetworks,
-                backups,
-                mail,
-                address,
-                acme,
-                electionMillis,
-                nodeMillis,
-                exposure,
-                requireTotp,
-                timeZone,
-                failover,
-                operatorAddresses);
+        return with().profileTitle(title)
+                .supportUrl(url)
+                .electionTimeoutMillis(electionMillis)
+                .nodeTimeoutMillis(nodeMillis)
+                .build();
     }
 
     /** Returns a copy that requires a second factor, or does not. */
     public OwnClusterSpec withTotpRequired(boolean required) {
-        return new OwnClusterSpec(
-                profileTitle,
-                supportUrl,
-                firewallPorts,
-                guestAllowedNetworks,
-                backups,
-                mail,
-                address,
-                acme,
-                electionTimeoutMillis,
-                nodeTimeoutMillis,
-                exposure,
-                Optional.of(required),
-                timeZone,
-                failover,
-                operatorAddresses);
-    }
-
-    /** Returns a copy with another allow list for instances. */
-    public OwnClusterSpec withGuestAllowedNetworks(Optional<List<String>> networks) {
-        return new OwnClusterSpec(
-                profileTitle,
-                supportUrl,
-                firewallPorts,
-                networks,
-                backups,
-                mail,
-                address,
-                acme,
-                electionTimeoutMillis,
-                nodeTimeoutMillis,
-                exposure,
-                requireTotp,
-                timeZone,
-                failover,
-                operatorAddresses);
-    }
-
-    /** Returns a copy with other ranges for operators. */
-    public OwnClusterSpec withOperatorAddresses(Optional<List<String>> ranges) {
-        return new OwnClusterSpec(
-                profileTitle,
-                supportUrl,
-                firewallPorts,
-                guestAllowedNetworks,
-                backups,
-                mail,
-                address,
-                acme,
-                electionTimeoutMillis,
-                nodeTimeoutMillis,
-                exposure,
-                requireTotp,
-                timeZone,
-                failover,
-                ranges);
+        return withRequireTotp(Optional.of(required));
     }
 
     /** Returns a copy that shows other things, or to others. */
     public OwnClusterSpec withExposure(ExposureSettings other) {
-        return new OwnClusterSpec(
-                profileTitle,
-                supportUrl,
-                firewallPorts,
-                guestAllowedNetworks,
-                backups,
-                mail,
-                address,
-                acme,
-                electionTimeoutMillis,
-                nodeTimeoutMillis,
-                Optional.of(other).filter(settings -> !settings.equals(ExposureSettings.DEFAULT)),
-                requireTotp,
-                timeZone,
-                failover,
-                operatorAddresses);
-    }
-
-    /** Returns a copy with another time zone. */
-    public OwnClusterSpec withTimeZone(Optional<String> name) {
-        return new OwnClusterSpec(
-                profileTitle,
-                supportUrl,
-                firewallPorts,
-                guestAllowedNetworks,
-                backups,
-                mail,
-                address,
-                acme,
-                electionTimeoutMillis,
-                nodeTimeoutMillis,
-                exposure,
-                requireTotp,
-                name,
-                failover,
-                operatorAddresses);
+        return withExposure(Optional.of(other).filter(settings -> !settings.equals(ExposureSettings.DEFAULT)));
     }
 
     /** Returns a copy with other settings for leases and planned absences. */
     public OwnClusterSpec withFailover(FailoverSettings other) {
-        return new OwnClusterSpec(
-                profileTitle,
-                supportUrl,
-                firewallPorts,
-                guestAllowedNetworks,
-                backups,
-                mail,
-                address,
-                acme,
-                electionTimeoutMillis,
-                nodeTimeoutMillis,
-                exposure,
-                requireTotp,
-                timeZone,
-                Optional.of(other).filter(settings -> !settings.equals(FailoverSettings.DEFAULT)),
-                operatorAddresses);
+        return withFailover(Optional.of(other).filter(settings -> !settings.equals(FailoverSettings.DEFAULT)));
     }
 
     /** Returns the settings for leases and planned absences. */
@@ -275,45 +161,17 @@ public record OwnClusterSpec(
 
     /** Returns a copy with another backup schedule. */
     public OwnClusterSpec with(BackupSchedule schedule) {
-        return copyWith(Optional.of(schedule), mail, address, acme);
+        return withBackups(Optional.of(schedule));
     }
 
     /** Returns a copy with other mail settings. */
     public OwnClusterSpec with(Optional<MailSettings> other) {
-        return copyWith(backups, other, address, acme);
-    }
-
-    /** Returns a copy with other ACME settings, or none. */
-    public OwnClusterSpec withAcme(Optional<AcmeSettings> other) {
-        return copyWith(backups, mail, address, other);
+        return withMail(other);
     }
 
     /** Returns a copy with another stable address. */
     public OwnClusterSpec with(StableAddress other) {
-        return copyWith(backups, mail, Optional.of(other).filter(o -> !o.equals(StableAddress.NONE)), acme);
-    }
-
-    private OwnClusterSpec copyWith(
-            Optional<BackupSchedule> newBackups,
-            Optional<MailSettings> newMail,
-            Optional<StableAddress> newAddress,
-            Optional<AcmeSettings> newAcme) {
-        return new OwnClusterSpec(
-                profileTitle,
-                supportUrl,
-                firewallPorts,
-                guestAllowedNetworks,
-                newBackups,
-                newMail,
-                newAddress,
-                newAcme,
-                electionTimeoutMillis,
-                nodeTimeoutMillis,
-                exposure,
-                requireTotp,
-                timeZone,
-                failover,
-                operatorAddresses);
+        return withAddress(Optional.of(other).filter(o -> !o.equals(StableAddress.NONE)));
     }
 
     /** Returns the address that follows the active master. */

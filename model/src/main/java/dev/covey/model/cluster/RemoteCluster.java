@@ -1,5 +1,6 @@
 package dev.covey.model.cluster;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.net.HostPort;
@@ -16,13 +17,15 @@ import java.util.Optional;
  * @param adminPassword the sealed first password of a cluster that was created from here, until it has been shown
  * @param discovered what the cluster last said about its nodes and CAs; absent until it has
  */
+@Copyable
 public record RemoteCluster(
         List<HostPort> addresses,
         String caDigest,
         Optional<SealedSecret> token,
         Optional<ClusterTombstone> tombstone,
         Optional<SealedSecret> adminPassword,
-        Optional<ClusterAddresses> discovered) {
+        Optional<ClusterAddresses> discovered)
+        implements RemoteClusterBuilder.With {
 
     private static final int MAX_ADDRESSES = 8;
 
@@ -48,12 +51,12 @@ public record RemoteCluster(
 
     /** Returns a copy that knows the cluster's current nodes and the digest of its issuing CA. */
     public RemoteCluster withDiscovered(ClusterAddresses found, String issuingDigest) {
-        return new RemoteCluster(addresses, issuingDigest, token, tombstone, adminPassword, Optional.of(found));
+        return with().caDigest(issuingDigest).discovered(Optional.of(found)).build();
     }
 
     /** Returns a copy without the first password. */
     public RemoteCluster withoutAdminPassword() {
-        return new RemoteCluster(addresses, caDigest, token, tombstone, Optional.empty(), discovered);
+        return withAdminPassword(Optional.empty());
     }
 
     /** Returns the addresses of its masters, or the given ones until it has named them. */

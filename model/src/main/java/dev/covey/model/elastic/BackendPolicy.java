@@ -1,5 +1,6 @@
 package dev.covey.model.elastic;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import java.util.stream.Stream;
 
@@ -13,13 +14,15 @@ import java.util.stream.Stream;
  * @param stickySessions whether a cookie keeps each browser on one instance; only for HTTP
  * @param proxyProtocol the PROXY header that gives instances the client's address; only for TCP
  */
+@Copyable
 public record BackendPolicy(
         String healthHost,
         String healthStatus,
         int healthIntervalSeconds,
         int healthTimeoutSeconds,
         boolean stickySessions,
-        ProxyProtocol proxyProtocol) {
+        ProxyProtocol proxyProtocol)
+        implements BackendPolicyBuilder.With {
 
     /** The time-out is long because marking a slow, overloaded instance down would shift its load to the others. */
     public static final BackendPolicy DEFAULT = new BackendPolicy("", "200-399", 1, 5, false, ProxyProtocol.OFF);
@@ -51,13 +54,7 @@ public record BackendPolicy(
 
     /** Returns a copy whose checks send this host, unless one is set. */
     public BackendPolicy orHealthHost(String host) {
-        return new BackendPolicy(
-                healthHost.isEmpty() ? host : healthHost,
-                healthStatus,
-                healthIntervalSeconds,
-                healthTimeoutSeconds,
-                stickySessions,
-                proxyProtocol);
+        return withHealthHost(healthHost.isEmpty() ? host : healthHost);
     }
 
     /** Refuses the settings that would have no effect on a listener. */

@@ -1,5 +1,6 @@
 package dev.covey.model.elastic;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param acme the certificate's issuer; absent for an uploaded certificate
  * @param certificate absent until one is issued or uploaded
  */
+@Copyable
 public record DomainSpec(
         String cluster,
         String instance,
@@ -36,7 +38,7 @@ public record DomainSpec(
         boolean allowHttp,
         Optional<AcmeSettings> acme,
         Optional<StoredCertificate> certificate)
-        implements ResourceSpec, Claimant {
+        implements ResourceSpec, Claimant, DomainSpecBuilder.With {
 
     /** The type of the operation that obtains the certificate. */
     public static final String OPERATION = "domain-certificate";
@@ -60,12 +62,12 @@ public record DomainSpec(
 
     /** Returns a copy with another source of its certificate. */
     public DomainSpec issuedBy(Optional<AcmeSettings> issuer, Optional<StoredCertificate> other) {
-        return new DomainSpec(cluster, instance, port, passthrough, allowHttp, issuer, other);
+        return with().acme(issuer).certificate(other).build();
     }
 
     /** Returns a copy that serves or redirects plain HTTP. */
     public DomainSpec allowingHttp(boolean allow) {
-        return new DomainSpec(cluster, instance, port, passthrough, allow, acme, certificate);
+        return withAllowHttp(allow);
     }
 
     @Override

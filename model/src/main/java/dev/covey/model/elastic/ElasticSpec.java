@@ -1,5 +1,6 @@
 package dev.covey.model.elastic;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.claims.Claim;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  * @param lifecycle the instances' deadlines and the release command
  * @param savedRollout the cluster's own roll-out settings, while {@code rollout} holds those of a single roll-out
  */
+@Copyable
 public record ElasticSpec(
         InstanceSpec member,
         int version,
@@ -43,7 +45,8 @@ public record ElasticSpec(
         Optional<Bastion> bastion,
         Optional<Vpn> vpn,
         LifecyclePolicy lifecycle,
-        Optional<Rollout> savedRollout) {
+        Optional<Rollout> savedRollout)
+        implements ElasticSpecBuilder.With {
 
     /**
      * The settings of the inbounds that elastic workers serve. The names are those of {@link InboundSettings}.
@@ -155,12 +158,6 @@ public record ElasticSpec(
                 .flatMap(claims -> claims);
     }
 
-    /** Returns a copy with another version number. */
-    public ElasticSpec withVersion(int number) {
-        return new ElasticSpec(
-                member, number, scale, listener, rollout, dnsName, bastion, vpn, lifecycle, savedRollout);
-    }
-
     /** Returns the settings that a roll-out has unless it is given its own. */
     public Rollout defaultRollout() {
         return savedRollout.orElse(rollout);
@@ -169,17 +166,7 @@ public record ElasticSpec(
     /** Returns a copy whose current roll-out has settings of its own, or the cluster's again. */
     public ElasticSpec overridingRollout(Optional<Rollout> once) {
         Optional<Rollout> saved = once.map(_ -> defaultRollout());
-        return new ElasticSpec(
-                member,
-                version,
-                scale,
-                listener,
-                once.orElse(defaultRollout()),
-                dnsName,
-                bastion,
-                vpn,
-                lifecycle,
-                saved);
+        return with().rollout(once.orElse(defaultRollout())).savedRollout(saved).build();
     }
 
     /** Returns a copy at an earlier version. A bastion that this version cannot have is dropped. */
@@ -187,8 +174,11 @@ public record ElasticSpec(
         LaunchSettings setting = earlier.setting();
         Optional<Bastion> kept = bastion.filter(
                 _ -> !setting.keypair().isEmpty() && !setting.network().isEmpty());
-        return new ElasticSpec(
-                earlier, number, scale, listener, rollout.withoutCanary(), dnsName, kept, vpn, lifecycle, savedRollout);
+        return with().member(earlier)
+                .version(number)
+                .rollout(rollout.withoutCanary())
+                .bastion(kept)
+                .build();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.covey.model.elastic;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param predecessor IP address of a draining worker that finishes its connections to the floating address; empty for
  *     none
  */
+@Copyable
 public record LoadBalancerSpec(
         String cluster,
         String node,
@@ -40,7 +42,7 @@ public record LoadBalancerSpec(
         Site site,
         Optional<BalancerDrain> drain,
         String predecessor)
-        implements ResourceSpec, Claimant {
+        implements ResourceSpec, Claimant, LoadBalancerSpecBuilder.With {
 
     /**
      * A backend of the load balancer.
@@ -103,29 +105,9 @@ public record LoadBalancerSpec(
         this(cluster, node, spec, members, domains, account, Site.NONE, Optional.empty(), "");
     }
 
-    /** The same in another phase of a drain, or back in service. */
-    public LoadBalancerSpec withDrain(Optional<BalancerDrain> next) {
-        return new LoadBalancerSpec(cluster, node, listener, members, domains, account, site, next, predecessor);
-    }
-
-    /** The same with another part in the shared ports. */
-    public LoadBalancerSpec withSite(Site other) {
-        return new LoadBalancerSpec(cluster, node, listener, members, domains, account, other, drain, predecessor);
-    }
-
-    /** The same with other members. */
-    public LoadBalancerSpec withMembers(List<Member> others) {
-        return new LoadBalancerSpec(cluster, node, listener, others, domains, account, site, drain, predecessor);
-    }
-
     /** Whether it shares a port with other sites. */
     public boolean sharesPorts() {
         return site.ports().any();
-    }
-
-    /** The same with another predecessor. */
-    public LoadBalancerSpec withPredecessor(String host) {
-        return new LoadBalancerSpec(cluster, node, listener, members, domains, account, site, drain, host);
     }
 
     /** Whether it is in this phase of a drain. */

@@ -1,5 +1,6 @@
 package dev.covey.model.elastic;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -19,6 +20,7 @@ import java.util.Locale;
  * @param fixed a fixed size that overrides autoscaling; 0 for none
  * @param periods weekly windows with a higher minimum size
  */
+@Copyable
 public record ScalingPolicy(
         int least,
         int most,
@@ -27,7 +29,8 @@ public record ScalingPolicy(
         Metric measure,
         int full,
         int fixed,
-        List<String> periods) {
+        List<String> periods)
+        implements ScalingPolicyBuilder.With {
 
     /** Maximum number of instances in an elastic cluster. */
     static final int MAX_MEMBERS = 100;
@@ -127,14 +130,9 @@ public record ScalingPolicy(
                 .filter(window -> window.contains(now))
                 .mapToInt(ScalingWindow::least)
                 .reduce(least, Math::max);
-        return new ScalingPolicy(
-                fixed == 0 ? floor : fixed,
-                fixed == 0 ? most : fixed,
-                growAbove,
-                shrinkBelow,
-                measure,
-                full,
-                fixed,
-                List.of());
+        return with().least(fixed == 0 ? floor : fixed)
+                .most(fixed == 0 ? most : fixed)
+                .periods(List.of())
+                .build();
     }
 }

@@ -1,11 +1,13 @@
 package dev.covey.model.guests;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
 import java.util.List;
 import java.util.Optional;
 
 /** An instance that runs as a server in a cloud. Its image and user data decide what it runs. */
+@Copyable
 public record CloudServerSpec(
         String image,
         String flavor,
@@ -13,7 +15,7 @@ public record CloudServerSpec(
         List<PublishedPort> ports,
         Optional<Owner> owner,
         LaunchSettings setting)
-        implements InstanceSpec {
+        implements InstanceSpec, CloudServerSpecBuilder.With {
 
     private static final int MAX_NAME_LENGTH = 255;
 
@@ -31,12 +33,12 @@ public record CloudServerSpec(
 
     @Override
     public CloudServerSpec running(boolean now) {
-        return new CloudServerSpec(image, flavor, now, ports, owner, setting);
+        return withRunning(now);
     }
 
     /** Returns a running copy with other user data. */
     public CloudServerSpec started(SealedSecret userData) {
-        return new CloudServerSpec(image, flavor, true, ports, owner, setting.with(userData));
+        return with().running(true).setting(setting.with(userData)).build();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.covey.model.guests;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.guests.storage.VolumeMount;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Set;
  * @param sshKey one line of {@code authorized_keys}, in addition to the keypair; empty for none
  * @param machine present for a virtual machine
  */
+@Copyable
 public record InstanceOptions(
         Optional<FlavorSpec> size,
         RestartPolicy restart,
@@ -24,7 +26,8 @@ public record InstanceOptions(
         int bootDelaySeconds,
         List<VolumeMount> volumes,
         String sshKey,
-        Optional<MachineSettings> machine) {
+        Optional<MachineSettings> machine)
+        implements InstanceOptionsBuilder.With {
 
     /** The options of an instance that sets none. */
     public static final InstanceOptions DEFAULT =
@@ -59,12 +62,6 @@ public record InstanceOptions(
         sshKey = sshKey.isEmpty() ? "" : new KeypairSpec(sshKey).publicKey();
     }
 
-    /** Returns a copy with other volumes. */
-    public InstanceOptions withVolumes(List<VolumeMount> others) {
-        return new InstanceOptions(
-                size, restart, shutdownSeconds, bootOrder, bootDelaySeconds, others, sshKey, machine);
-    }
-
     /** Returns the worker's bridges that a virtual machine joins. */
     public List<String> bridges() {
         return machine.map(MachineSettings::bridges).orElse(List.of());
@@ -72,20 +69,7 @@ public record InstanceOptions(
 
     /** Returns a copy that joins no bridge. */
     public InstanceOptions withoutBridges() {
-        return new InstanceOptions(
-                size,
-                restart,
-                shutdownSeconds,
-                bootOrder,
-                bootDelaySeconds,
-                volumes,
-                sshKey,
-                machine.map(old -> new MachineSettings(old.firmware(), old.cpuModel(), List.of())));
-    }
-
-    /** Returns a copy with another shutdown timeout. */
-    public InstanceOptions withShutdownSeconds(int seconds) {
-        return new InstanceOptions(size, restart, seconds, bootOrder, bootDelaySeconds, volumes, sshKey, machine);
+        return withMachine(machine.map(old -> new MachineSettings(old.firmware(), old.cpuModel(), List.of())));
     }
 
     /** Returns the id of a virtual machine's root volume. */

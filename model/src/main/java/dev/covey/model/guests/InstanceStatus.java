@@ -1,5 +1,6 @@
 package dev.covey.model.guests;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.StateEnum;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param diskConfirmedIn the incarnation of a restored cluster that knows its own disk to be on that worker
  */
 @OmitsAbsentFields
+@Copyable
 public record InstanceStatus(
         State state,
         String node,
@@ -25,7 +27,7 @@ public record InstanceStatus(
         Optional<Applied> applied,
         Optional<InstanceExit> lastExit,
         Optional<Long> diskConfirmedIn)
-        implements ResourceStatus {
+        implements ResourceStatus, InstanceStatusBuilder.With {
 
     /**
      * How far a worker has applied an instance's specification.
@@ -49,12 +51,12 @@ public record InstanceStatus(
 
     /** Returns a copy with another last exit. */
     public InstanceStatus after(Optional<InstanceExit> exit) {
-        return new InstanceStatus(state, node, why, before, applied, exit, diskConfirmedIn);
+        return withLastExit(exit);
     }
 
     /** Returns a copy whose disk was confirmed in another incarnation. */
     public InstanceStatus confirmedIn(Optional<Long> incarnation) {
-        return new InstanceStatus(state, node, why, before, applied, lastExit, incarnation);
+        return withDiskConfirmedIn(incarnation);
     }
 
     /** Creates a status that does not rest on a worker's report. */
@@ -70,7 +72,7 @@ public record InstanceStatus(
 
     /** Returns a copy with another reason. */
     public InstanceStatus because(String reason) {
-        return new InstanceStatus(state, node, reason, before, applied, lastExit, diskConfirmedIn);
+        return withWhy(reason);
     }
 
     /** Creates the status of an instance that was never moved. */

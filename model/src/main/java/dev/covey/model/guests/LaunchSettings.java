@@ -1,5 +1,6 @@
 package dev.covey.model.guests;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param cpuReporting whether a reporter is added to the user data of a server in a cloud
  * @param secrets the secrets that its container gets, in the order of their targets
  */
+@Copyable
 public record LaunchSettings(
         String cloud,
         String network,
@@ -25,7 +27,8 @@ public record LaunchSettings(
         Optional<SealedSecret> userData,
         ContainerPrivileges privileges,
         CpuReporting cpuReporting,
-        List<SecretBinding> secrets) {
+        List<SecretBinding> secrets)
+        implements LaunchSettingsBuilder.With {
     /** How a server reports its CPU usage. It is fixed, because new user data replaces a server. */
     public enum CpuReporting {
         NONE,
@@ -78,17 +81,11 @@ public record LaunchSettings(
 
     /** Returns a copy with the given user data. */
     public LaunchSettings with(SealedSecret other) {
-        return new LaunchSettings(
-                cloud, network, address, keypair, Optional.of(other), privileges, cpuReporting, secrets);
-    }
-
-    /** Returns a copy with other secrets. */
-    public LaunchSettings withSecrets(List<SecretBinding> others) {
-        return new LaunchSettings(cloud, network, address, keypair, userData, privileges, cpuReporting, others);
+        return withUserData(Optional.of(other));
     }
 
     /** Returns a copy with the given IP address. */
     public LaunchSettings at(String own) {
-        return new LaunchSettings(cloud, network, own, keypair, userData, privileges, cpuReporting, secrets);
+        return withAddress(own);
     }
 }

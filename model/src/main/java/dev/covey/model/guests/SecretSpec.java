@@ -1,5 +1,6 @@
 package dev.covey.model.guests;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.SealedSecret;
@@ -14,8 +15,9 @@ import java.time.Instant;
  * @param generated whether Covey chose the value
  * @param user the user name, if the value is the password of a registry; else empty
  */
+@Copyable
 public record SecretSpec(SealedSecret value, int version, Instant changedAt, boolean generated, String user)
-        implements ResourceSpec {
+        implements ResourceSpec, SecretSpecBuilder.With {
 
     /** The largest value, in bytes of UTF-8. */
     public static final int MAX_BYTES = 32 * 1024;

@@ -1,5 +1,6 @@
 package dev.covey.model.guests;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param placement placement constraints
  * @param kind what happens to the container when its worker is lost
  */
+@Copyable
 public record WorkerInstanceSpec(
         String image,
         String flavor,
@@ -35,7 +37,7 @@ public record WorkerInstanceSpec(
         Optional<Owner> owner,
         LaunchSettings setting,
         InstanceOptions options)
-        implements InstanceSpec, Claimant {
+        implements InstanceSpec, Claimant, WorkerInstanceSpecBuilder.With {
 
     static final int MAX_TEXT_LENGTH = 4096;
     private static final int MAX_ENTRIES = 64;
@@ -115,34 +117,29 @@ public record WorkerInstanceSpec(
 
     @Override
     public WorkerInstanceSpec running(boolean now) {
-        return new WorkerInstanceSpec(
-                image, flavor, now, command, environment, ports, placement, kind, owner, setting, options);
+        return withRunning(now);
     }
 
     /** Returns a copy with other options. */
     public WorkerInstanceSpec with(InstanceOptions others) {
-        return new WorkerInstanceSpec(
-                image, flavor, running, command, environment, ports, placement, kind, owner, setting, others);
+        return withOptions(others);
     }
 
     /** Returns a copy with other launch settings. */
     public WorkerInstanceSpec with(LaunchSettings others) {
-        return new WorkerInstanceSpec(
-                image, flavor, running, command, environment, ports, placement, kind, owner, others, options);
+        return withSetting(others);
     }
 
     /** Returns a copy with other placement constraints. */
     public WorkerInstanceSpec with(Placement other) {
-        return new WorkerInstanceSpec(
-                image, flavor, running, command, environment, ports, other, kind, owner, setting, options);
+        return withPlacement(other);
     }
 
     /** Returns a running copy with an additional variable. */
     public WorkerInstanceSpec started(String variable, SealedSecret value) {
         Map<String, SealedSecret> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new WorkerInstanceSpec(
-                image, flavor, true, command, more, ports, placement, kind, owner, setting, options);
+        return with().running(true).environment(more).build();
     }
 
     /** Returns an instance of this template that runs another command. It never moves, or it could run twice. */
@@ -163,18 +160,10 @@ public record WorkerInstanceSpec(
 
     @Override
     public WorkerInstanceSpec ownedBy(Owner cluster, PublishedPort port, String address) {
-        return new WorkerInstanceSpec(
-                image,
-                flavor,
-                running,
-                command,
-                environment,
-                List.of(port),
-                placement,
-                kind,
-                Optional.of(cluster),
-                setting.at(address),
-                options);
+        return with().ports(List.of(port))
+                .owner(Optional.of(cluster))
+                .setting(setting.at(address))
+                .build();
     }
 
     @Override

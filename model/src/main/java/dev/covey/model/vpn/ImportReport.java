@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.Copyable;
 import java.util.List;
 
 /**
@@ -13,6 +14,7 @@ import java.util.List;
  * @param notes What differs from the panel, apart from the inbounds' notes.
  * @param users Those with notes first.
  */
+@Copyable
 public record ImportReport(
         String name,
         boolean planned,
@@ -22,7 +24,8 @@ public record ImportReport(
         ImportTotals totals,
         List<ImportFinding> notes,
         List<ImportItem> inbounds,
-        List<ImportItem> users) {
+        List<ImportItem> users)
+        implements ImportReportBuilder.With {
 
     /** What happens to a user or an inbound. A skipped one cannot come; a refused one can, once its cause is gone. */
     public enum ImportOutcome {
@@ -67,15 +70,6 @@ public record ImportReport(
 
     /** Returns a copy that lists at most this many users. */
     public ImportReport limitedTo(int most) {
-        return new ImportReport(
-                name,
-                planned,
-                started,
-                urls,
-                files,
-                totals,
-                notes,
-                inbounds,
-                users.stream().limit(most).toList());
+        return withUsers(users.stream().limit(most).toList());
     }
 }

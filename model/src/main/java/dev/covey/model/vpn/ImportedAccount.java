@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.SealedSecret;
 import java.util.Optional;
 
@@ -14,8 +15,10 @@ import java.util.Optional;
  *     changed
  * @param link the sealed identity that old links name
  */
+@Copyable
 public record ImportedAccount(
-        String panel, String id, long upBytes, long downBytes, String digests, Part link, Part secrets) {
+        String panel, String id, long upBytes, long downBytes, String digests, Part link, Part secrets)
+        implements ImportedAccountBuilder.With {
     /**
      * Something that gives access until it is retired. No later import changes a retired part.
      *
@@ -29,11 +32,11 @@ public record ImportedAccount(
 
     /** Returns a copy whose old links are refused for good. */
     public ImportedAccount withoutLink() {
-        return new ImportedAccount(panel, id, upBytes, downBytes, digests, Part.RETIRED, secrets);
+        return withLink(Part.RETIRED);
     }
 
     /** Returns a copy whose imported secrets are refused for good. */
     public ImportedAccount withoutSecrets() {
-        return new ImportedAccount(panel, id, upBytes, downBytes, digests, link, Part.RETIRED);
+        return withSecrets(Part.RETIRED);
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
@@ -58,6 +59,7 @@ import java.util.Set;
  * @param shortIds Existing Reality short ids, each 0-16 hexadecimal digits.
  * @param serverKey An existing server key of Shadowsocks 2022, in base64.
  */
+@Copyable
 public record InboundSettings(
         @Setting(fixed = true, refersTo = NodeSpec.class) String node,
 
@@ -148,7 +150,8 @@ public record InboundSettings(
         Optional<List<String>> shortIds,
 
         @Setting(writeOnly = true, format = ValueFormat.FILE)
-        Optional<String> serverKey) {
+        Optional<String> serverKey)
+        implements InboundSettingsBuilder.With {
 
     /** The longest retention of a connection log. */
     public static final int MAX_LOG_SECONDS = 7 * 86_400;
@@ -333,42 +336,13 @@ public record InboundSettings(
 
     /** Returns a copy in the given route, or in none if that is empty, without the write-only fields. */
     InboundSettings inRoute(String other) {
-        return new InboundSettings(
-                node,
-                other,
-                port,
-                masquerade,
-                blockTorrents,
-                allowedNetworks,
-                ownSite,
-                localPort,
-                proxyProtocol,
-                protocol,
-                transport,
-                security,
-                path,
-                cipher,
-                serverNames,
-                advertise,
-                enabled,
-                split,
-                splitList,
-                fallback,
-                selfSigned,
-                acmeDirectory,
-                hops,
-                hopMasquerades,
-                hopPort,
-                allowSmtp,
-                blockedPorts,
-                blockedDomains,
-                idleTimeoutSeconds,
-                connectionLogSeconds,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return with().route(other)
+                .certificate(Optional.empty())
+                .key(Optional.empty())
+                .privateKey(Optional.empty())
+                .shortIds(Optional.empty())
+                .serverKey(Optional.empty())
+                .build();
     }
 
     /** Omits the keys. */

@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  * @param tls present if its security is TLS
  * @param hops one for each of {@link InboundSettings#hops}
  */
+@Copyable
 public record InboundSpec(
         InboundSettings settings,
         SealedSecret privateKey,
@@ -39,7 +41,7 @@ public record InboundSpec(
         List<String> shortIds,
         Optional<InboundTls> tls,
         List<InboundHop> hops)
-        implements ResourceSpec, Claimant, NodePart {
+        implements ResourceSpec, Claimant, NodePart, InboundSpecBuilder.With {
 
     /** Creates an inbound without a certificate. */
     public InboundSpec(InboundSettings settings, SealedSecret privateKey, String publicKey, List<String> shortIds) {
@@ -93,11 +95,6 @@ public record InboundSpec(
         return settings.ownSite() || settings.proxyProtocol();
     }
 
-    /** Returns a copy with other settings. */
-    public InboundSpec withSettings(InboundSettings other) {
-        return new InboundSpec(other, privateKey, publicKey, shortIds, tls, hops);
-    }
-
     /** Returns a copy in the given route; empty for none. */
     public InboundSpec inRoute(String other) {
         return withSettings(settings.inRoute(other));
@@ -110,12 +107,7 @@ public record InboundSpec(
 
     /** Returns a copy with another certificate or issuer. */
     public InboundSpec withTls(InboundTls other) {
-        return new InboundSpec(settings, privateKey, publicKey, shortIds, Optional.of(other), hops);
-    }
-
-    /** Returns a copy with other hops. */
-    public InboundSpec withHops(List<InboundHop> others) {
-        return new InboundSpec(settings, privateKey, publicKey, shortIds, tls, others);
+        return withTls(Optional.of(other));
     }
 
     /** The TCP port that it takes on each of its workers, by node id, from the entry to the exit. */

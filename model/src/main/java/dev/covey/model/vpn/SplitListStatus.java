@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.ResourceStatus;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param observedGeneration The generation of the list for which it began.
  * @param runningInEpoch The epoch of the master that is downloading; empty if none is.
  */
+@Copyable
 public record SplitListStatus(
         int entries,
         int skippedLines,
@@ -23,14 +25,17 @@ public record SplitListStatus(
         Optional<Instant> attemptedAt,
         long observedGeneration,
         String runningInEpoch)
-        implements ResourceStatus {
+        implements ResourceStatus, SplitListStatusBuilder.With {
 
     /** Before the first attempt, and of a list without sources. */
     public static final SplitListStatus NONE = new SplitListStatus(0, 0, Optional.empty(), "", Optional.empty(), 0, "");
 
     /** Returns a copy in which an attempt has begun. */
     public SplitListStatus started(Instant now, long generation, String epoch) {
-        return new SplitListStatus(entries, skippedLines, downloadedAt, error, Optional.of(now), generation, epoch);
+        return with().attemptedAt(Optional.of(now))
+                .observedGeneration(generation)
+                .runningInEpoch(epoch)
+                .build();
     }
 
     /** Returns a copy in which the attempt has succeeded. */
@@ -40,6 +45,6 @@ public record SplitListStatus(
 
     /** Returns a copy in which the attempt has failed. */
     public SplitListStatus failed(String why) {
-        return new SplitListStatus(entries, skippedLines, downloadedAt, why, attemptedAt, observedGeneration, "");
+        return with().error(why).runningInEpoch("").build();
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param deviceLimit How many devices may fetch the subscription; 0 for any number.
  * @param addressLimit From how many addresses a user may connect at once; 0 for any number.
  */
+@Copyable
 public record UserSettings(
         @Setting(byDefault = "true") boolean enabled,
 
@@ -58,7 +60,8 @@ public record UserSettings(
         Optional<Integer> deviceLimit,
 
         @Setting(min = 0, max = UserSettings.MAX_DEVICES, label = "N")
-        Optional<Integer> addressLimit) {
+        Optional<Integer> addressLimit)
+        implements UserSettingsBuilder.With {
 
     /** The longest duration of an account: 100 years. */
     public static final long MAX_SECONDS = 36_525L * 86_400;
@@ -104,91 +107,29 @@ public record UserSettings(
 
     /** Returns a copy with another expiry date, or none. */
     public UserSettings withExpiry(Optional<Instant> date) {
-        return new UserSettings(
-                enabled,
-                dataLimitBytes,
-                date,
-                routes,
-                note,
-                plan,
-                owner,
-                reset,
-                resetAnchor,
-                holdSeconds,
-                holdUntil,
-                deviceLimit,
-                addressLimit);
+        return withExpiresAt(date);
     }
 
     /** Returns a copy with another data limit; 0 for none. */
     public UserSettings withDataLimit(long bytes) {
-        return new UserSettings(
-                enabled,
-                bytes,
-                expiresAt,
-                routes,
-                note,
-                plan,
-                owner,
-                reset,
-                resetAnchor,
-                holdSeconds,
-                holdUntil,
-                deviceLimit,
-                addressLimit);
+        return withDataLimitBytes(bytes);
     }
 
     /** Returns a copy that lasts this long after its first use; 0 for no hold. */
     public UserSettings withHold(long seconds) {
-        return new UserSettings(
-                enabled,
-                dataLimitBytes,
-                expiresAt,
-                routes,
-                note,
-                plan,
-                owner,
-                reset,
-                resetAnchor,
-                Optional.of(seconds),
-                holdUntil,
-                deviceLimit,
-                addressLimit);
+        return withHoldSeconds(Optional.of(seconds));
     }
 
     /** Returns a copy whose hold has ended at the given time. */
     public UserSettings startedAt(Instant start) {
-        return new UserSettings(
-                enabled,
-                dataLimitBytes,
-                holdSeconds.map(start::plusSeconds),
-                routes,
-                note,
-                plan,
-                owner,
-                reset,
-                resetAnchor.or(() -> reset.map(_ -> start)),
-                holdSeconds,
-                Optional.empty(),
-                deviceLimit,
-                addressLimit);
+        return with().expiresAt(holdSeconds.map(start::plusSeconds))
+                .resetAnchor(resetAnchor.or(() -> reset.map(_ -> start)))
+                .holdUntil(Optional.empty())
+                .build();
     }
 
     /** Returns a copy that belongs to the administrator with this id. */
     public UserSettings withOwner(String admin) {
-        return new UserSettings(
-                enabled,
-                dataLimitBytes,
-                expiresAt,
-                routes,
-                note,
-                plan,
-                Optional.of(admin),
-                reset,
-                resetAnchor,
-                holdSeconds,
-                holdUntil,
-                deviceLimit,
-                addressLimit);
+        return withOwner(Optional.of(admin));
     }
 }

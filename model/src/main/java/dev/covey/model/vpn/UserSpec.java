@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceSpec;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param imported what the user keeps from another panel
  */
 @OmitsAbsentFields
+@Copyable
 public record UserSpec(
         long number,
         UserSettings settings,
@@ -28,7 +30,7 @@ public record UserSpec(
         String subscriptionHash,
         Optional<PlanSpec> planTerms,
         Optional<ImportedAccount> imported)
-        implements ResourceSpec, ResellerVisible {
+        implements ResourceSpec, ResellerVisible, UserSpecBuilder.With {
 
     public UserSpec {
         FieldChecks.range("number", number, 1, Long.MAX_VALUE);
@@ -54,21 +56,9 @@ public record UserSpec(
                 Optional.empty());
     }
 
-    /** Returns a copy whose settings are based on other terms, or on none. */
-    public UserSpec withPlanTerms(Optional<PlanSpec> terms) {
-        return new UserSpec(
-                number, settings, usedOffsetBytes, credential, subscription, subscriptionHash, terms, imported);
-    }
-
-    /** Returns a copy with other settings. */
-    public UserSpec withSettings(UserSettings other) {
-        return new UserSpec(
-                number, other, usedOffsetBytes, credential, subscription, subscriptionHash, planTerms, imported);
-    }
-
     /** Returns a copy with the given usage offset. */
     public UserSpec withUsageOffset(long bytes) {
-        return new UserSpec(number, settings, bytes, credential, subscription, subscriptionHash, planTerms, imported);
+        return withUsedOffsetBytes(bytes);
     }
 
     /** Returns a copy with new secrets. They end the imported secrets, and a new link ends the old links. */
@@ -77,12 +67,6 @@ public record UserSpec(
                 .map(account -> newHash.equals(subscriptionHash) ? account : account.withoutLink());
         return new UserSpec(
                 number, settings, usedOffsetBytes, newCredential, newSubscription, newHash, planTerms, kept);
-    }
-
-    /** Returns a copy that keeps something else from a panel. */
-    public UserSpec withImported(Optional<ImportedAccount> other) {
-        return new UserSpec(
-                number, settings, usedOffsetBytes, credential, subscription, subscriptionHash, planTerms, other);
     }
 
     @Override

@@ -137,7 +137,7 @@ record NodeChecks(ClusterObservation seen) {
     }
 
     private static NodeLink withoutIpv6(NodeLink link) {
-        return new NodeLink(link.number(), link.address(), link.priority(), link.local(), Optional.empty());
+        return link.withIpv6(Optional.empty());
     }
 
     /** Returns the options for all links, with one replaced. */

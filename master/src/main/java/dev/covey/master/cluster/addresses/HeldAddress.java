@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.addresses;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.store.StoreRow;
@@ -18,8 +19,10 @@ import java.util.Optional;
  * @param held whether the node has confirmed holding it
  * @param problem the last error; empty if none
  */
+@Copyable
 public record HeldAddress(
-        Optional<VirtualIp> ip, String node, String epoch, boolean waits, int attempt, boolean held, String problem) {
+        Optional<VirtualIp> ip, String node, String epoch, boolean waits, int attempt, boolean held, String problem)
+        implements HeldAddressBuilder.With {
 
     /** The key of the row. */
     public static final String ROW = "e/virtual-ip";
@@ -35,16 +38,16 @@ public record HeldAddress(
 
     /** Returns a copy without an address that still records the last holder. */
     public HeldAddress ended() {
-        return new HeldAddress(Optional.empty(), node, epoch, waits, attempt, false, "");
+        return with().ip(Optional.empty()).held(false).problem("").build();
     }
 
     /** Returns a copy marked as held. */
     public HeldAddress taken() {
-        return new HeldAddress(ip, node, epoch, waits, attempt, true, "");
+        return with().held(true).problem("").build();
     }
 
     /** Returns a copy that records a failed attempt. */
     public HeldAddress failed(String why) {
-        return new HeldAddress(ip, node, epoch, waits, attempt + 1, false, why);
+        return with().attempt(attempt + 1).held(false).problem(why).build();
     }
 }

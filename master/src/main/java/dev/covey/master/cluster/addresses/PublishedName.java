@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.addresses;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
@@ -16,14 +17,10 @@ import java.util.Optional;
  * @param accepted whether the server has taken it
  * @param problem why it has not; empty if nothing is known to be wrong
  */
+@Copyable
 public record PublishedName(
-        String name,
-        String server,
-        List<String> addresses,
-        String epoch,
-        long number,
-        boolean accepted,
-        String problem) {
+        String name, String server, List<String> addresses, String epoch, long number, boolean accepted, String problem)
+        implements PublishedNameBuilder.With {
 
     /** The key of the cluster's own row, and the prefix of the others. */
     public static final String ROW = "e/dns-name";
@@ -45,11 +42,11 @@ public record PublishedName(
 
     /** Returns a copy marked as accepted by the DNS server. */
     public PublishedName taken() {
-        return new PublishedName(name, server, addresses, epoch, number, true, "");
+        return with().accepted(true).problem("").build();
     }
 
     /** Returns a copy that records a failed update. */
     public PublishedName failed(String why) {
-        return new PublishedName(name, server, addresses, epoch, number + 1, false, why);
+        return with().number(number + 1).accepted(false).problem(why).build();
     }
 }

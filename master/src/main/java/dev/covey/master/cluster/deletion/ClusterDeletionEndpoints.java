@@ -57,7 +57,7 @@ public record ClusterDeletionEndpoints(
         if (endpoint.reach() != ForwardingPolicy.ACTIVE) {
             return endpoint;
         }
-        return new ApiEndpoint(endpoint.route(), endpoint.access(), endpoint.reach(), endpoint.doc(), call -> {
+        return endpoint.withHandler(call -> {
             if (!call.request().method().safe()
                     && !call.request().target().path().equals("/v1/session")) {
                 check(endpoint.doc().tag().equals("operations"));

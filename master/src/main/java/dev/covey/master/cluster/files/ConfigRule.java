@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.files;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -20,6 +21,7 @@ import java.util.function.UnaryOperator;
  * @param nodes Where onChange runs: masters, workers, LABEL=VALUE or single nodes. Empty for all.
  * @param version Number of the change that set the rule.
  */
+@Copyable
 record ConfigRule(
         String path,
         Audience readers,
@@ -28,7 +30,8 @@ record ConfigRule(
         String check,
         String onChange,
         List<String> nodes,
-        long version) {
+        long version)
+        implements ConfigRuleBuilder.With {
     private static final int MAX_SCRIPT = 1000;
 
     /** The nodes that have a permission. */
@@ -76,16 +79,8 @@ record ConfigRule(
 
     /** Translates the selectors other than roles. Single nodes are stored as ids. */
     ConfigRule mapNodes(UnaryOperator<String> mapping) {
-        return new ConfigRule(
-                path,
-                readers,
-                writers,
-                suffix,
-                check,
-                onChange,
-                nodes.stream()
-                        .map(node -> node.matches("masters|workers") ? node : mapping.apply(node))
-                        .toList(),
-                version);
+        return withNodes(nodes.stream()
+                .map(node -> node.matches("masters|workers") ? node : mapping.apply(node))
+                .toList());
     }
 }

@@ -78,14 +78,7 @@ public final class MemberSessions implements DispatchFeature {
         ObservedNode before = ObservedNode.of(context.dependencies().store().view(), session.node());
         session.setAlerts(before.alerts());
         registration(session).version = register.getVersion();
-        context.reports()
-                .write(new ObservedNode(
-                                register.getVersion(),
-                                before.warnings(),
-                                before.capacity(),
-                                before.alerts(),
-                                before.absence())
-                        .put(session.node()));
+        context.reports().write(before.withVersion(register.getVersion()).put(session.node()));
     }
 
     @Override

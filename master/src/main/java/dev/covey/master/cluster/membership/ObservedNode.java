@@ -2,6 +2,7 @@ package dev.covey.master.cluster.membership;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.master.platform.capacity.StoreCapacity;
+import dev.covey.model.Copyable;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;
@@ -24,12 +25,14 @@ import java.util.Optional;
  * @param alerts what it has measured on its machine, at most one for each cause
  * @param absence what its agent has announced; the next agent's first report removes it
  */
+@Copyable
 public record ObservedNode(
         String version,
         List<String> warnings,
         Optional<Capacity> capacity,
         List<HostAlert> alerts,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PlannedAbsence> absence) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PlannedAbsence> absence)
+        implements ObservedNodeBuilder.With {
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/node/";
 

@@ -2,6 +2,7 @@ package dev.covey.master.elastic.control;
 
 import dev.covey.master.guests.groups.ElasticState.Presence;
 import dev.covey.master.guests.groups.ElasticState.Seen;
+import dev.covey.model.Copyable;
 import dev.covey.model.elastic.LifecyclePolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param routersInTouchSince see {@link MemberRouters#inTouchSince}
  * @param worker id of its worker or cloud; empty while it has none
  */
+@Copyable
 record ElasticMember(
         String id,
         int version,
@@ -30,16 +32,15 @@ record ElasticMember(
         boolean scaleInProtected,
         boolean idle,
         Instant routersInTouchSince,
-        String worker) {
+        String worker)
+        implements ElasticMemberBuilder.With {
 
     ElasticMember asDisplaced() {
-        return new ElasticMember(
-                id, version, createdAt, seen, leaving, true, scaleInProtected, idle, routersInTouchSince, worker);
+        return withDisplaced(true);
     }
 
     ElasticMember asBusy() {
-        return new ElasticMember(
-                id, version, createdAt, seen, leaving, displaced, scaleInProtected, false, routersInTouchSince, worker);
+        return withIdle(false);
     }
 
     boolean stays() {
@@ -62,17 +63,7 @@ record ElasticMember(
     }
 
     ElasticMember asLeaving(Instant since) {
-        return new ElasticMember(
-                id,
-                version,
-                createdAt,
-                seen,
-                Optional.of(since),
-                displaced,
-                scaleInProtected,
-                idle,
-                routersInTouchSince,
-                worker);
+        return withLeaving(Optional.of(since));
     }
 
     /** Returns whether the instance has been in this state for at least {@code time}. */

@@ -1,5 +1,6 @@
 package dev.covey.master.elastic.openstack;
 
+import dev.covey.model.Copyable;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,8 +11,10 @@ import java.util.Optional;
  * @param owner the elastic cluster's id, a UUID. It is kept in the stack's tags, and a stack of the same name without
  *     it is never touched.
  */
+@Copyable
 public record DesiredStack(
-        String name, String owner, ListenerConfig listener, List<Server> servers, Optional<Bastion> bastion) {
+        String name, String owner, ListenerConfig listener, List<Server> servers, Optional<Bastion> bastion)
+        implements DesiredStackBuilder.With {
 
     /**
      * A server with a public address that is the only SSH route to the others.

@@ -5,6 +5,7 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -35,6 +36,7 @@ import java.util.stream.Collectors;
  * @param format rises when older versions can no longer read an archive
  * @param options with the instance's size and without its volumes
  */
+@Copyable
 public record InstanceManifest(
         int format,
         Map<String, String> labels,
@@ -44,7 +46,8 @@ public record InstanceManifest(
         InstanceClass kind,
         Access access,
         InstanceOptions options,
-        List<Disk> disks) {
+        List<Disk> disks)
+        implements InstanceManifestBuilder.With {
     private static final int FORMAT = 1;
 
     /**
@@ -79,15 +82,14 @@ public record InstanceManifest(
     }
 
     InstanceManifest withoutBridges() {
-        return new InstanceManifest(
-                format, labels, command, environment, ports, kind, access, options.withoutBridges(), disks);
+        return withOptions(options.withoutBridges());
     }
 
     /** Returns a copy that does not publish these ports of a worker. */
     public InstanceManifest withoutPorts(List<Integer> outside) {
         List<PublishedPort> kept =
                 ports.stream().filter(port -> !outside.contains(port.outside())).toList();
-        return new InstanceManifest(format, labels, command, environment, kept, kind, access, options, disks);
+        return withPorts(kept);
     }
 
     /** Returns why an instance cannot be copied now. */
@@ -166,15 +168,10 @@ public record InstanceManifest(
                         spec.setting().privileges(),
                         spec.setting().secrets().stream()
                                 .collect(Collectors.toMap(SecretBinding::target, SecretBinding::secret))),
-                new InstanceOptions(
-                        Optional.of(InstanceShape.size(resources, spec)),
-                        old.restart(),
-                        old.shutdownSeconds(),
-                        old.bootOrder(),
-                        old.bootDelaySeconds(),
-                        List.of(),
-                        old.sshKey(),
-                        old.machine()),
+                old.with()
+                        .size(Optional.of(InstanceShape.size(resources, spec)))
+                        .volumes(List.of())
+                        .build(),
                 disks);
     }
 

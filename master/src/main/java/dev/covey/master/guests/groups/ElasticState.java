@@ -1,5 +1,6 @@
 package dev.covey.master.guests.groups;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.json.Json;
@@ -30,6 +31,7 @@ import java.util.Optional;
  * @param drains the members that are out of service for a while
  * @param release the latest run of the release command
  */
+@Copyable
 public record ElasticState(
         int size,
         List<Decision> decisions,
@@ -43,7 +45,8 @@ public record ElasticState(
         Optional<Refusal> refusal,
         SpreadState spread,
         DrainState drains,
-        Optional<ReleaseRun> release) {
+        Optional<ReleaseRun> release)
+        implements ElasticStateBuilder.With {
 
     /** The prefix of all these rows. */
     public static final String PREFIX = "e/elastic/";
@@ -138,56 +141,17 @@ public record ElasticState(
         List<Decision> all = new ArrayList<>(decisions);
         all.add(decision);
         List<Decision> kept = all.subList(Math.max(0, all.size() - MAX_DECISIONS), all.size());
-        return new ElasticState(
-                decision.to(),
-                kept,
-                last,
-                proven,
-                refused,
-                leaving,
-                seen,
-                status,
-                healthy,
-                refusal,
-                spread,
-                drains,
-                release);
+        return with().size(decision.to()).decisions(kept).build();
     }
 
     /** Returns a copy that records the roll-back of a version. */
     public ElasticState rolledBack(int version, Refusal why) {
-        return new ElasticState(
-                size,
-                decisions,
-                last,
-                proven,
-                version,
-                leaving,
-                seen,
-                status,
-                healthy,
-                Optional.of(why),
-                spread,
-                drains,
-                release);
+        return with().refused(version).refusal(Optional.of(why)).build();
     }
 
     /** Returns a copy that records the start or the end of the release command. */
     public ElasticState with(ReleaseRun run) {
-        return new ElasticState(
-                size,
-                decisions,
-                last,
-                proven,
-                refused,
-                leaving,
-                seen,
-                status,
-                healthy,
-                refusal,
-                spread,
-                drains,
-                Optional.of(run));
+        return withRelease(Optional.of(run));
     }
 
     /** Returns whether all instances had this version when they last were all healthy. */

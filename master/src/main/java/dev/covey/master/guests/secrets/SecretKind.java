@@ -155,12 +155,7 @@ public final class SecretKind {
         SecretSpec old = secret.spec();
         ResourceMeta meta = new LabelPatch(request.labels())
                 .of(secret.meta().named(request.name().orElse(secret.name())));
-        var kept = new SecretSpec(
-                old.value(),
-                old.version(),
-                old.changedAt(),
-                old.generated(),
-                request.user().orElse(old.user()));
+        var kept = old.withUser(request.user().orElse(old.user()));
         SecretSpec next = request.value()
                 .map(SecretKind::checked)
                 .filter(value -> !hasValue(secret, value))

@@ -6,6 +6,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.Copyable;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.access.TokenScope;
 import dev.covey.model.vpn.VpnKinds;
@@ -15,8 +16,10 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /** One API operation: its route, required access, forwarding policy, documentation and handler. */
+@Copyable
 public record ApiEndpoint(
-        HttpRoute route, AccessLevel access, ForwardingPolicy reach, EndpointDoc doc, EndpointHandler handler) {
+        HttpRoute route, AccessLevel access, ForwardingPolicy reach, EndpointDoc doc, EndpointHandler handler)
+        implements ApiEndpointBuilder.With {
 
     /** The base path of this cluster's resources. */
     public static final String SELF = "/v1/clusters/self";
@@ -33,7 +36,7 @@ public record ApiEndpoint(
 
     /** Returns a copy that resellers may call, unless it needs more than the role support. */
     public ApiEndpoint forResellers() {
-        return new ApiEndpoint(route, access, reach, doc.forResellers(), handler);
+        return withDoc(doc.forResellers());
     }
 
     /** Returns whether resellers may call it. They are refused unless an endpoint is known to be safe. */

@@ -1,5 +1,6 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.model.Copyable;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param status the HTTP status of a success
  * @param parameters the query parameters that its handler reads, except for {@code plan} and {@code destroyData}
  */
+@Copyable
 public record EndpointDoc(
         String tag,
         String summary,
@@ -20,7 +22,8 @@ public record EndpointDoc(
         int status,
         Payload response,
         List<QueryParameter> parameters,
-        Set<Trait> traits) {
+        Set<Trait> traits)
+        implements EndpointDocBuilder.With {
 
     /** A way in which an endpoint differs from the usual ones. */
     public enum Trait {
@@ -60,7 +63,7 @@ public record EndpointDoc(
     /** Returns a copy that also takes these query parameters. */
     public EndpointDoc with(QueryParameter... more) {
         var all = Stream.concat(parameters.stream(), Stream.of(more)).toList();
-        return new EndpointDoc(tag, summary, request, status, response, all, traits);
+        return withParameters(all);
     }
 
     /** Returns a copy with {@link Trait#CONDITIONAL}. */
@@ -111,7 +114,7 @@ public record EndpointDoc(
     private EndpointDoc with(Trait trait) {
         Set<Trait> all = EnumSet.of(trait);
         all.addAll(traits);
-        return new EndpointDoc(tag, summary, request, status, response, parameters, Set.copyOf(all));
+        return withTraits(Set.copyOf(all));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.command.CommandPreview;
 import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.Copyable;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
@@ -23,13 +24,15 @@ import tools.jackson.databind.JsonNode;
  * @param destroys Sentences about the data that is lost. If there are any, the write needs destroyData=true.
  * @param refusal Why deleting a cluster, node or master would be refused now. Other dry runs answer with the error.
  */
+@Copyable
 public record PlanView(
         List<PlannedResource> creates,
         List<PlannedUpdate> updates,
         List<PlannedResource> removes,
         List<String> effects,
         List<String> destroys,
-        @OmittedIfEmpty Optional<PlanRefusal> refusal) {
+        @OmittedIfEmpty Optional<PlanRefusal> refusal)
+        implements PlanViewBuilder.With {
 
     private static final Set<Kind> BOOKKEEPING = Set.of(CoreKinds.AUDIT, CoreKinds.EVENT, CoreKinds.SESSION);
 
@@ -68,7 +71,7 @@ public record PlanView(
 
     /** Returns this plan with the data that the write destroys. */
     public PlanView destroying(List<String> losses) {
-        return new PlanView(creates, updates, removes, effects, losses, refusal);
+        return withDestroys(losses);
     }
 
     /** Runs a check, and returns this plan with the check's refusal if it throws one. */
@@ -78,7 +81,7 @@ public record PlanView(
             return this;
         } catch (ProblemException e) {
             var refused = new PlanRefusal(e.problem().code(), e.problem().message());
-            return new PlanView(creates, updates, removes, effects, destroys, Optional.of(refused));
+            return withRefusal(Optional.of(refused));
         }
     }
 

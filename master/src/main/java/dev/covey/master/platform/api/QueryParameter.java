@@ -1,5 +1,6 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +12,10 @@ import java.util.Optional;
  * @param range the numbers that its handler accepts
  * @param keywords the words that it takes in place of a number
  */
+@Copyable
 public record QueryParameter(
-        String name, ValueType type, String description, Optional<NumberRange> range, List<String> keywords) {
+        String name, ValueType type, String description, Optional<NumberRange> range, List<String> keywords)
+        implements QueryParameterBuilder.With {
 
     /** Asks for a dry run. Every write has it, unless it is {@link EndpointDoc#withoutPlan}. */
     public static final QueryParameter PLAN =
@@ -44,12 +47,12 @@ public record QueryParameter(
 
     /** Returns a copy that documents the bounds which its handler checks. */
     public QueryParameter between(long min, long max) {
-        return new QueryParameter(name, type, description, Optional.of(new NumberRange(min, max)), keywords);
+        return withRange(Optional.of(new NumberRange(min, max)));
     }
 
     /** Returns a copy that also takes these words. */
     public QueryParameter or(String... words) {
-        return new QueryParameter(name, type, description, range, List.of(words));
+        return withKeywords(List.of(words));
     }
 
     /** Declares a string. */

@@ -75,7 +75,7 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
                 || endpoint.route().method().safe()) {
             return endpoint;
         }
-        return new ApiEndpoint(endpoint.route(), endpoint.access(), endpoint.reach(), endpoint.doc(), call -> {
+        return endpoint.withHandler(call -> {
             require(reader.local().view());
             return endpoint.handler().handle(call);
         });

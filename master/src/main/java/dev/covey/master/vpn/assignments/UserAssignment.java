@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.assignments;
 
+import dev.covey.model.Copyable;
 import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.UserCredentials;
@@ -19,6 +20,7 @@ import dev.covey.wire.v1.UserItem;
  * @param owner id of the administrator whose quota its traffic counts for; empty for none
  * @param hash of its item
  */
+@Copyable
 record UserAssignment(
         String id,
         long specRevision,
@@ -32,7 +34,7 @@ record UserAssignment(
         long limit,
         String owner,
         SetHash hash)
-        implements AccountAssignment {
+        implements AccountAssignment, UserAssignmentBuilder.With {
     static String key(long number) {
         return AccountNumbers.ITEM_PREFIX + number;
     }
@@ -68,19 +70,7 @@ record UserAssignment(
     }
 
     UserAssignment allowed(boolean now) {
-        return new UserAssignment(
-                id,
-                specRevision,
-                number,
-                access,
-                credential,
-                keyVersion,
-                expiresAtMillis,
-                addressLimit,
-                now,
-                limit,
-                owner,
-                hash);
+        return withAllowed(now);
     }
 
     /** Omits the credential. */

@@ -28,12 +28,7 @@ final class TestStacks {
 
     /** The same with a bastion. */
     static DesiredStack guarded(DesiredStack order) {
-        return new DesiredStack(
-                order.name(),
-                order.owner(),
-                order.listener(),
-                order.servers(),
-                Optional.of(new DesiredStack.Bastion("app-v1", "m1.tiny", "lab")));
+        return order.withBastion(Optional.of(new DesiredStack.Bastion("app-v1", "m1.tiny", "lab")));
     }
 
     static Server server(String id, String image) {

@@ -1,5 +1,6 @@
 package dev.covey.model.cluster.access;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.SealedSecret;
@@ -16,6 +17,7 @@ import java.util.function.UnaryOperator;
  * @param oidc present if they log in through the OpenID provider, and then only in that way
  * @param quota what they may hand out as a reseller, if that is limited
  */
+@Copyable
 public record AdminSpec(
         AccessRole role,
         String passwordHash,
@@ -23,7 +25,7 @@ public record AdminSpec(
         Optional<Totp> totp,
         Optional<OidcIdentity> oidc,
         Optional<ResellerQuota> quota)
-        implements ResourceSpec {
+        implements ResourceSpec, AdminSpecBuilder.With {
 
     /**
      * A second factor of time-based one-time passwords.
@@ -61,11 +63,6 @@ public record AdminSpec(
         return totp.isEmpty() && oidc.isEmpty();
     }
 
-    /** Returns a copy with another role. */
-    public AdminSpec withRole(AccessRole other) {
-        return new AdminSpec(other, passwordHash, mustChangePassword, totp, oidc, quota);
-    }
-
     /**
      * Returns a copy with a changed quota.
      *
@@ -75,17 +72,12 @@ public record AdminSpec(
         ResellerQuota was = quota.filter(_ -> role == AccessRole.RESELLER).orElse(ResellerQuota.NONE);
         Optional<ResellerQuota> next = Optional.of(change.apply(was)).filter(each -> !each.equals(ResellerQuota.NONE));
         FieldChecks.require(next.isEmpty() || role == AccessRole.RESELLER, "role", "must be reseller for a quota.");
-        return new AdminSpec(role, passwordHash, mustChangePassword, totp, oidc, next);
+        return with().role(role).quota(next).build();
     }
 
     /** Creates an account without a second factor. */
     public AdminSpec(AccessRole role, String passwordHash, boolean mustChangePassword) {
         this(role, passwordHash, mustChangePassword, Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
-    /** Returns a copy with another second factor, or none. */
-    public AdminSpec withTotp(Optional<Totp> other) {
-        return new AdminSpec(role, passwordHash, mustChangePassword, other, oidc, quota);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.covey.model.cluster.nodes;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.net.HostLiterals;
 import java.util.Collection;
@@ -20,7 +21,9 @@ import java.util.stream.Stream;
  * @param local the address on the node's interface, if NAT translates it to the advertised one
  * @param ipv6 the IPv6 address of the same interface, on a dual-stack node
  */
-public record NodeLink(int number, String address, int priority, Optional<String> local, Optional<String> ipv6) {
+@Copyable
+public record NodeLink(int number, String address, int priority, Optional<String> local, Optional<String> ipv6)
+        implements NodeLinkBuilder.With {
 
     /** The highest link number. */
     public static final int LAST = 7;
@@ -91,14 +94,12 @@ public record NodeLink(int number, String address, int priority, Optional<String
 
     /** Returns a copy that advertises another address, which NAT translates to this one. */
     public NodeLink behindNat(String advertised) {
-        return new NodeLink(number, advertised, priority, Optional.of(interfaceAddress()), ipv6);
+        return with().address(advertised).local(Optional.of(interfaceAddress())).build();
     }
 
     /** Returns a copy with the address of the node's interface replaced. */
     public NodeLink onInterface(String other) {
-        return local.isPresent()
-                ? new NodeLink(number, address, priority, Optional.of(other), ipv6)
-                : new NodeLink(number, other, priority, local, ipv6);
+        return local.isPresent() ? withLocal(Optional.of(other)) : withAddress(other);
     }
 
     /** Returns all addresses, the advertised one first. */

@@ -1,5 +1,6 @@
 package dev.covey.model.cluster.nodes;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param standInSeconds how long a master must be lost before this worker replaces it; absent for never
  * @param purposes what it may be given while it is a worker; at least one
  */
+@Copyable
 public record NodeSpec(
         Set<NodeRole> roles,
         String zone,
@@ -39,7 +41,7 @@ public record NodeSpec(
         int coefficientMilli,
         Optional<Integer> standInSeconds,
         Set<NodePurpose> purposes)
-        implements ResourceSpec, Claimant {
+        implements ResourceSpec, Claimant, NodeSpecBuilder.With {
 
     /** Minimum value of {@code standInSeconds}. */
     public static final int MIN_STAND_IN = 10;
@@ -165,85 +167,9 @@ public record NodeSpec(
                 .orElse(best.address());
     }
 
-    /** Returns a copy with the given roles. */
-    public NodeSpec withRoles(Set<NodeRole> others) {
-        return new NodeSpec(
-                others,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                keyPin,
-                availability,
-                coefficientMilli,
-                standInSeconds,
-                purposes);
-    }
-
-    /** Returns a copy with the given links. */
-    public NodeSpec withLinks(List<NodeLink> others) {
-        return new NodeSpec(
-                roles,
-                zone,
-                others,
-                publicAddress,
-                ports,
-                keyPin,
-                availability,
-                coefficientMilli,
-                standInSeconds,
-                purposes);
-    }
-
-    /** Returns a copy with the given key pin. */
-    public NodeSpec withKeyPin(String other) {
-        return new NodeSpec(
-                roles,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                other,
-                availability,
-                coefficientMilli,
-                standInSeconds,
-                purposes);
-    }
-
-    /** Returns a copy with the given availability. */
-    public NodeSpec withAvailability(Availability other) {
-        return new NodeSpec(
-                roles, zone, links, publicAddress, ports, keyPin, other, coefficientMilli, standInSeconds, purposes);
-    }
-
-    /** Returns a copy with the given purposes. */
-    public NodeSpec withPurposes(Set<NodePurpose> others) {
-        return new NodeSpec(
-                roles,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                keyPin,
-                availability,
-                coefficientMilli,
-                standInSeconds,
-                others);
-    }
-
     /** Returns a copy that stands in for a master lost for this many seconds; 0 means never. */
     public NodeSpec standingIn(int seconds) {
-        return new NodeSpec(
-                roles,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                keyPin,
-                availability,
-                coefficientMilli,
-                Optional.of(seconds).filter(s -> s != 0),
-                purposes);
+        return withStandInSeconds(Optional.of(seconds).filter(s -> s != 0));
     }
 
     /** Returns where other members of the database dial this node, best link first. */

@@ -1,5 +1,6 @@
 package dev.covey.model.guests.storage;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.cluster.BackupSchedule;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.function.UnaryOperator;
  * @param keepLast The newest backups of each instance.
  * @param keepHourly The last backup of each of so many hours that have one; likewise the others.
  */
+@Copyable
 public record RepositorySchedule(
         int everyHours,
         int verifyEveryHours,
@@ -23,7 +25,8 @@ public record RepositorySchedule(
         int keepHourly,
         int keepDaily,
         int keepWeekly,
-        int keepMonthly) {
+        int keepMonthly)
+        implements RepositoryScheduleBuilder.With {
     /** The schedule of a new repository: on demand only. */
     public static final RepositorySchedule DEFAULT = new RepositorySchedule(0, 0, List.of(), 3, 0, 7, 4, 6);
 
@@ -48,14 +51,6 @@ public record RepositorySchedule(
 
     /** Returns a copy with other names for its instances. */
     public RepositorySchedule naming(UnaryOperator<String> name) {
-        return new RepositorySchedule(
-                everyHours,
-                verifyEveryHours,
-                instances.stream().map(name).toList(),
-                keepLast,
-                keepHourly,
-                keepDaily,
-                keepWeekly,
-                keepMonthly);
+        return withInstances(instances.stream().map(name).toList());
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.model.guests.storage;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceSpec;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param filling id of the operation that is writing its content; it cannot be attached meanwhile
  * @param deleting whether a worker is deleting it from its shared pool
  */
+@Copyable
 public record VolumeSpec(
         long bytes,
         String pool,
@@ -29,7 +31,7 @@ public record VolumeSpec(
         List<VolumeSnapshot> snapshots,
         String filling,
         boolean deleting)
-        implements ResourceSpec {
+        implements ResourceSpec, VolumeSpecBuilder.With {
 
     /** The unit of volume sizes: 4 MiB, the default extent of LVM. */
     public static final long ALIGNMENT = 4L << 20;
@@ -106,32 +108,16 @@ public record VolumeSpec(
 
     /** Returns a copy that is attached to an instance, or detached if the id is empty. */
     public VolumeSpec attachedTo(String other) {
-        return new VolumeSpec(
-                bytes, pool, origin, other, holdsData || !other.isEmpty(), replication, snapshots, filling, deleting);
-    }
-
-    /** Returns a copy with another size. */
-    public VolumeSpec withBytes(long other) {
-        return new VolumeSpec(other, pool, origin, instance, holdsData, replication, snapshots, filling, deleting);
-    }
-
-    /** Returns a copy with another replication, or none. */
-    public VolumeSpec withReplication(Optional<Replication> other) {
-        return new VolumeSpec(bytes, pool, origin, instance, holdsData, other, snapshots, filling, deleting);
-    }
-
-    /** Returns a copy with other snapshots. */
-    public VolumeSpec withSnapshots(List<VolumeSnapshot> others) {
-        return new VolumeSpec(bytes, pool, origin, instance, holdsData, replication, others, filling, deleting);
+        return with().instance(other).holdsData(holdsData || !other.isEmpty()).build();
     }
 
     /** Returns a copy that an operation is filling, or that is complete if the id is empty. */
     public VolumeSpec filledBy(String operation) {
-        return new VolumeSpec(bytes, pool, origin, instance, true, replication, snapshots, operation, deleting);
+        return with().holdsData(true).filling(operation).build();
     }
 
     /** Returns a detached copy that is marked for deletion. */
     public VolumeSpec asDeleting() {
-        return new VolumeSpec(bytes, pool, origin, "", holdsData, replication, snapshots, filling, true);
+        return with().instance("").deleting(true).build();
     }
 }

@@ -1,6 +1,7 @@
 package dev.covey.master.vpn.subscription.profile;
 
 import dev.covey.master.vpn.split.SplitRouting;
+import dev.covey.model.Copyable;
 import java.util.List;
 
 /**
@@ -12,6 +13,7 @@ import java.util.List;
  * @param user the user's name
  * @param entries at least one: servers, or a single notice
  */
+@Copyable
 public record SubscriptionProfile(
         String title,
         String supportUrl,
@@ -20,7 +22,8 @@ public record SubscriptionProfile(
         AccountSummary account,
         List<ProfileEntry> entries,
         AccountDetails details,
-        SplitRouting split) {
+        SplitRouting split)
+        implements SubscriptionProfileBuilder.With {
 
     /** Creates a profile without details. */
     public SubscriptionProfile(
@@ -46,24 +49,9 @@ public record SubscriptionProfile(
         return urls.primary();
     }
 
-    /** Returns a copy with other URLs. */
-    public SubscriptionProfile withUrls(ProfileUrls others) {
-        return new SubscriptionProfile(title, supportUrl, others, user, account, entries, details, split);
-    }
-
-    /** Returns a copy with other details. */
-    public SubscriptionProfile withDetails(AccountDetails others) {
-        return new SubscriptionProfile(title, supportUrl, urls, user, account, entries, others, split);
-    }
-
     /** Returns a copy with a notice in place of its entries. */
     public SubscriptionProfile withNotice(ProfileEntry.Notice notice) {
-        return new SubscriptionProfile(title, supportUrl, urls, user, account, List.of(notice), details, split);
-    }
-
-    /** Returns a copy with rules for its entries. */
-    public SubscriptionProfile withSplit(SplitRouting rules) {
-        return new SubscriptionProfile(title, supportUrl, urls, user, account, entries, details, rules);
+        return withEntries(List.of(notice));
     }
 
     /** Returns a copy with the servers of one route, or with a notice if it has none. */
@@ -74,7 +62,7 @@ public record SubscriptionProfile(
                 .toList();
         return kept.isEmpty()
                 ? withNotice(new ProfileEntry.Notice("This route is not available now"))
-                : new SubscriptionProfile(title, supportUrl, urls, user, account, kept, details, split);
+                : withEntries(kept);
     }
 
     /** Omits all secrets. */
