@@ -10,9 +10,12 @@ const PAGES = [
   "/",
   "/clusters/self",
   "/clusters/self?view=list",
+  "/clusters/self/servers",
+  "/clusters/self/servers/fra-2",
   "/clusters/self/inbounds",
   "/clusters/self/routes",
   "/clusters/self/users",
+  "/clusters/self/users/chen.wei",
   "/clusters/self/plans",
   "/clusters/self/firewall",
   "/clusters/self/operations",
@@ -114,19 +117,27 @@ test("a user can be edited with the keyboard alone, starting at the login", asyn
   await page.goto("/clusters/self/users?q=amelie");
   await page.getByLabel("Password").fill("partridge-42");
   await page.keyboard.press("Enter");
-  const name = page.getByRole("button", { name: "amelie.laurent", exact: true });
+  const name = page.getByRole("link", { name: "amelie.laurent", exact: true });
   await expect(name).toBeVisible();
   await page.keyboard.press("Tab");
   await expect(page.getByRole("link", { name: "Skip to content" })).toBeFocused();
   await page.keyboard.press("Enter");
-  for (let i = 0; i < 30 && !(await name.evaluate((e) => e === document.activeElement)); i += 1) {
-    await page.keyboard.press("Tab");
+  const edit = page.getByRole("button", { name: "Edit…" });
+  for (const target of [name, edit]) {
+    await expect(target).toBeVisible();
+    for (
+      let i = 0;
+      i < 30 && !(await target.evaluate((e) => e === document.activeElement));
+      i += 1
+    ) {
+      await page.keyboard.press("Tab");
+    }
+    await page.keyboard.press("Enter");
   }
-  await page.keyboard.press("Enter");
   await expect(dialogOf(page).getByLabel("Name")).toBeFocused();
   await page.keyboard.press("Escape");
   await expect(dialogOf(page)).toBeHidden();
-  await expect(name).toBeFocused();
+  await expect(edit).toBeFocused();
 });
 
 test("a page that cannot be fetched offers a reload", async ({ page, enter }) => {

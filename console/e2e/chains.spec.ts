@@ -6,7 +6,8 @@ test("a chain is built, drawn, guarded and withdrawn with a hop", async ({
   cluster,
 }) => {
   await enter("/clusters/self/inbounds");
-  await page.getByRole("button", { name: "London", exact: true }).click();
+  await page.getByRole("button", { name: "Actions for London" }).click();
+  await page.getByRole("menuitem", { name: "Edit…" }).click();
   await page.getByRole("button", { name: "Add a hop" }).click();
   await choose(page, "Hop 2, the exit", "fra-1");
   await page.getByRole("button", { name: "Add a hop" }).click();

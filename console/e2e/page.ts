@@ -6,7 +6,7 @@ export function dialogOf(page: Page) {
 }
 
 export function row(page: Page, name: string) {
-  return page.getByRole("row").filter({ has: page.getByRole("button", { name, exact: true }) });
+  return page.getByRole("row").filter({ has: page.getByRole("link", { name, exact: true }) });
 }
 
 export async function choose(page: Page, label: string, option: string | RegExp): Promise<void> {

@@ -10,7 +10,7 @@ test("a reseller sells a plan within a quota, and sees nothing else", async ({ p
   await page.getByText("On hold until first use").click();
   await choose(page, "Reset usage", "Daily");
   await click("Create plan");
-  await click("basic");
+  await click("Edit basic");
   await page.getByLabel("Data limit").fill("60 GB");
   await click("Save");
   await expect(row(page, "basic")).toContainText("60 GB, 30 days from first use");
@@ -44,6 +44,9 @@ test("a reseller sells a plan within a quota, and sees nothing else", async ({ p
   await page.keyboard.press("Escape");
   await expect(row(page, "fern")).toContainText("On hold");
   await expect(page.getByText("Your quota: 60 GB of 100 GB")).toBeVisible();
+  await row(page, "fern").getByText("On hold").click();
+  await expect(page.getByRole("heading", { name: "fern" })).toBeVisible();
+  await page.goBack();
   await sell("gus");
   await expect(dialogOf(page)).toContainText("only 40.0 GB left");
   expect(refused).toEqual([]);

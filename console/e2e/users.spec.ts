@@ -3,7 +3,7 @@ import { dialogOf, expect, row, test } from "./app";
 
 const PAGE = "/clusters/self/users";
 
-test("a user is created and gets a link and a QR code", async ({ page, enter }) => {
+test("a user is created and gets a subscription URL and a QR code", async ({ page, enter }) => {
   await enter(PAGE);
   await page.getByRole("button", { name: "New user" }).click();
   await page.getByLabel("Name").fill("zoe");
@@ -14,8 +14,6 @@ test("a user is created and gets a link and a QR code", async ({ page, enter }) 
   expect((await sent).postDataJSON()).toEqual({
     name: "zoe",
     dataLimitBytes: 50e9,
-    routes: [],
-    note: "",
   });
   const dialog = dialogOf(page);
   await expect(dialog.getByText(/\/sub\//)).toBeVisible();
@@ -23,7 +21,7 @@ test("a user is created and gets a link and a QR code", async ({ page, enter }) 
   await expect
     .poll(() => code.evaluate((i: HTMLImageElement) => i.naturalWidth))
     .toBeGreaterThan(0);
-  await dialog.getByRole("button", { name: "Single links" }).click();
+  await dialog.getByRole("button", { name: "Share links" }).click();
   await expect(dialog.getByText(/^vless:\/\//).first()).toBeVisible();
   await dialog.getByRole("button", { name: "Close" }).click();
   await expect(row(page, "zoe")).toContainText("50 GB");

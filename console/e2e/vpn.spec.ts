@@ -20,7 +20,7 @@ test("a Trojan inbound is created and its route gets a fallback", async ({ page,
   await enter("/clusters/self/inbounds");
   await page.getByRole("button", { name: "New inbound" }).click();
   await page.getByLabel("Name").fill("Troy");
-  await choose(page, "Way in", "Trojan");
+  await choose(page, "Protocol and transport", "Trojan");
   await page.getByRole("button", { name: "Create inbound" }).click();
   await expect(page.getByText("is required for TLS")).toBeVisible();
   await page.getByLabel("Domain", { exact: true }).fill("vpn.example.org");
@@ -33,7 +33,7 @@ test("a Trojan inbound is created and its route gets a fallback", async ({ page,
   await page.goto("/clusters/self/routes");
   await page.getByRole("button", { name: `Actions for ${route}` }).click();
   await page.getByRole("menuitem", { name: "Add a fallback" }).click();
-  await choose(page, "Way in", "Shadowsocks");
+  await choose(page, "Protocol and transport", "Shadowsocks");
   await page.getByRole("button", { name: "Add fallback" }).click();
   await expect(page.getByText("Frankfurt 1 (shadowsocks)")).toBeVisible();
 });

@@ -6,7 +6,7 @@ const source = new URL("../../docs/openapi.json", import.meta.url);
 const target = new URL("../src/api/schema.ts", import.meta.url);
 const document = JSON.parse(readFileSync(source, "utf8"));
 const schemas = Object.keys(document.components.schemas).map(declare);
-const written = header() + [...schemas, declarePaths()].join("\n");
+const written = header() + [...schemas, declarePaths(), describeRequests()].join("\n");
 
 if (process.argv.includes("--check")) {
   if (readFileSync(target, "utf8") !== written) {
@@ -38,6 +38,56 @@ function declarePaths() {
     return `  "${path.replace("/v1/clusters/self/", "")}": {\n${lines.join("")}  };\n`;
   });
   return `export interface Paths {\n${paths.join("")}}\n`;
+}
+
+// What forms need to know about each request's fields at run time: see src/forms/request.ts.
+function describeRequests() {
+  const bodies = Object.values(document.paths)
+    .flatMap((methods) => Object.values(methods))
+    .map(({ requestBody }) => requestBody?.content["application/json"]?.schema.$ref);
+  const names = [...new Set(bodies.filter(Boolean).map((ref) => ref.split("/").at(-1)))];
+  const requests = names.map((name) => {
+    const lines = describeFields(document.components.schemas[name], "").map(
+      ([path, field]) => `    "${path}": ${JSON.stringify(field)},\n`,
+    );
+    return `  ${name}: {\n${lines.join("")}  },\n`;
+  });
+  return [
+    `export interface Requests {\n${names.map((name) => `  ${name}: ${name};\n`).join("")}}\n`,
+    "export interface FieldSchema {",
+    "  type?: string;\n  required?: true;\n  minimum?: number;\n  maximum?: number;",
+    "  default?: unknown;\n  enum?: string[];\n  description?: string;\n}\n",
+    "export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {",
+    `${requests.join("")}};\n`,
+  ].join("\n");
+}
+
+/** Lists an object's fields by their paths, such as `server.port`. */
+function describeFields(object, prefix) {
+  return Object.entries(object.properties ?? {}).flatMap(([name, declared]) => {
+    const field = resolve(declared);
+    if (field.properties !== undefined) {
+      return describeFields(field, `${prefix}${name}.`);
+    }
+    const description = {
+      type: [field.type].flat().find((type) => type !== "null"),
+      required: object.required?.includes(name) || undefined,
+      minimum: field.minimum,
+      maximum: field.maximum,
+      default: field.default,
+      enum: field.enum ?? resolve(field.items ?? {}).enum,
+      description: field.description,
+    };
+    return [[prefix + name, description]];
+  });
+}
+
+/** Follows a reference, and drops the alternative `null`. */
+function resolve({ $ref, anyOf, ...own }) {
+  const target = $ref
+    ? document.components.schemas[$ref.split("/").at(-1)]
+    : anyOf?.find(({ type }) => type !== "null");
+  return target === undefined ? own : { ...resolve(target), ...own };
 }
 
 function operation({ parameters = [], requestBody, responses }) {

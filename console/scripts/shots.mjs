@@ -28,9 +28,13 @@ const PAGES = [
   ["map-node", "/clusters/self", { inspect: options.node }],
   ["map-inbound", "/clusters/self", { inspect: options.inbound }],
   ["map-list", "/clusters/self?view=list"],
+  ["servers", "/clusters/self/servers"],
+  ["server", `/clusters/self/servers/${options.node}`],
+  ["inbound", `/clusters/self/inbounds/${options.inbound}`],
   ["inbounds", "/clusters/self/inbounds"],
   ["routes", "/clusters/self/routes"],
   ["users", "/clusters/self/users"],
+  ["user", "/clusters/self/users/chen.wei"],
   ["instances", "/clusters/self/instances"],
   ["instance", "/clusters/self/instances/database"], // with SEED=guests
   ["clusters", "/elastic"],

@@ -130,7 +130,7 @@ test("an inbound dragged to another route stays there", async () => {
   await expect(live("default", 1)).toBeVisible();
 });
 
-test("a user is created and gets a valid subscription link", async () => {
+test("a user is created and gets a valid subscription URL", async () => {
   await open("/clusters/self/users");
   await page.getByRole("button", { name: "New user" }).click();
   await page.getByLabel("Name").fill("zoe");
@@ -151,7 +151,7 @@ test("a user is created and gets a valid subscription link", async () => {
     .trim()
     .split("\n");
   expect(lines.map((line) => new URL(line).protocol)).toEqual(["vless:", "vless:"]);
-  await dialog.getByRole("button", { name: "Single links" }).click();
+  await dialog.getByRole("button", { name: "Share links" }).click();
   await expect(dialog.getByText(/^vless:\/\//)).toHaveCount(2);
   await dialog.getByRole("button", { name: "Close" }).click();
   await expect(row(page, "zoe")).toContainText("50 GB");

@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { check } from "../axe";
 import { requireEnv } from "./environment";
 
-// PanelMoveTest starts an empty cluster, and afterwards uses the old links and server lines.
+// PanelMoveTest starts an empty cluster, and afterwards uses the imported URLs and share links.
 const sample = (name: string) => readFileSync(`${requireEnv("COVEY_SAMPLE")}/${name}`, "utf8");
 const file = (name: string, text: string) => ({
   name,

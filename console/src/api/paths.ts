@@ -9,8 +9,11 @@ export const linked = /^\/fleet\/([a-z0-9-]+)/.exec(globalThis.location?.pathnam
 /** Where the pages of a linked cluster are. */
 export const pagesOf = (id: string) => `/fleet/${id}`;
 
-const SELF = "/v1/clusters/self";
-const self = linked === undefined ? SELF : `/v1/clusters/linked/${linked}`;
+/** Where the pages of the cluster itself are. */
+export const SELF = "/clusters/self";
+
+const OWN = "/v1/clusters/self";
+const self = linked === undefined ? OWN : `/v1/clusters/linked/${linked}`;
 
 /** A path with its parameters filled in. Its type remembers the template, which types the call. */
 export type ApiPath<P extends Path> = string & { readonly template: P };
@@ -24,7 +27,7 @@ type Parts<P> = P extends `${string}}${infer Rest}` ? [string, ...Parts<Rest>] :
 export function apiPath<P extends Path>(template: P, ...parts: Parts<P>): ApiPath<P> {
   const values = parts.values();
   const path = template.replaceAll(/\{\w+\}/g, () => encodeURIComponent(values.next().value ?? ""));
-  return (path === SELF ? self : path.startsWith("/") ? path : `${self}/${path}`) as ApiPath<P>;
+  return (path === OWN ? self : path.startsWith("/") ? path : `${self}/${path}`) as ApiPath<P>;
 }
 
 /** The path of a linked or elastic cluster. The API ignores the name, since the id decides. */

@@ -1,16 +1,18 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { useCallback, useMemo } from "react";
+import { Suspense, lazy, useCallback, useMemo } from "react";
 import { call, setCsrf } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { ApiProblem } from "~/api/problem";
 import type { Session } from "~/api/types/work";
 import { LiveProvider } from "~/live/LiveProvider";
-import { ChangePassword } from "~/pages/login/ChangePassword";
 import { LogIn } from "~/pages/login/LogIn";
 import { NoAnswer } from "~/pages/login/NoAnswer";
-import { SetUpTotp } from "~/pages/login/SetUpTotp";
 import { SessionContext } from "./session";
 import { Shell } from "./Shell";
+
+// These two are rare, and they need the form library.
+const ChangePassword = lazy(() => import("~/pages/login/ChangePassword"));
+const SetUpTotp = lazy(() => import("~/pages/login/SetUpTotp"));
 
 const KEY = ["session"];
 
@@ -46,10 +48,18 @@ export function Gate() {
     return <LogIn onDone={begun} />;
   }
   if (hold.session.mustChangePassword) {
-    return <ChangePassword session={hold.session} onDone={begun} onCancel={ended} />;
+    return (
+      <Suspense>
+        <ChangePassword session={hold.session} onDone={begun} onCancel={ended} />
+      </Suspense>
+    );
   }
   if (hold.session.mustSetUpTotp) {
-    return <SetUpTotp onDone={refresh} onCancel={ended} />;
+    return (
+      <Suspense>
+        <SetUpTotp onDone={refresh} onCancel={ended} />
+      </Suspense>
+    );
   }
   return (
     <SessionContext value={hold}>

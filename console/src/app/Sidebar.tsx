@@ -11,7 +11,7 @@ import { useStored } from "~/util/useStored";
 import { AccountMenu } from "./AccountMenu";
 import { DocumentationEntry } from "./Documentation";
 import { FleetLink } from "./FleetLink";
-import { COMPUTE, FLEET, MAP, type NavEntry, SALES, SETTINGS, SYSTEM, VPN } from "./nav";
+import { COMPUTE, FLEET, type NavEntry, OVERVIEW, SALES, SETTINGS, SYSTEM, VPN } from "./nav";
 import { useSession } from "./session";
 import styles from "./Sidebar.module.css";
 
@@ -44,7 +44,7 @@ export function Sidebar(props: { onNavigate?: () => void }) {
               {self ? <Dot tone={stale ? "idle" : toneOf(self.status.state)} /> : null}
               <span className={styles["clusterName"]}>{self?.name ?? "This cluster"}</span>
             </h2>
-            <ul className={styles["list"]}>{entry(MAP)}</ul>
+            <ul className={styles["list"]}>{OVERVIEW.map(entry)}</ul>
             <Group label="VPN" entries={VPN} used={usesVpn || !usesCompute} render={entry} />
             <Group label="Compute" entries={COMPUTE} used={usesCompute} render={entry} />
             <Group label="System" entries={SYSTEM} used render={entry} />

@@ -33,7 +33,7 @@ export function otherMasters(
 
 /**
  * The origin to navigate to once the node at this host is no longer a master. It is on the same
- * network as this host: the public one, or that of a link. Undefined at a stable address.
+ * network as this host: the public one, or that of a network link. Undefined at a stable address.
  */
 export function successorOf(nodes: readonly Node[], here: string): string | undefined {
   const serving = nodes.filter((n) => hostsOf(n).includes(here));

@@ -19,6 +19,7 @@ const GUIDES = new Map([
   ["plans", "docs/plans.md"],
   ["routes", "docs/vpn.md#routes"],
   ["secrets", "docs/secrets.md"],
+  ["servers", "docs/servers.md"],
   ["users", "docs/users.md"],
   ["volumes", "docs/guests.md#keep-data-in-a-volume"],
 ]);

@@ -1,12 +1,9 @@
-import { useState } from "react";
-import { apiPath } from "~/api/paths";
-import type { Cluster, Elastic } from "~/api/types/cluster";
-import { useList } from "~/live/useList";
+import type { Cluster } from "~/api/types/cluster";
 import { AccessFields } from "./AccessFields";
-import { BastionFields, noBastion } from "./BastionFields";
+import { BastionFields } from "./BastionFields";
+import { useElasticForm } from "./elastic";
 import { FormDialog } from "./FormDialog";
-import { SecretFields, secretsPatch, usesOf } from "./SecretFields";
-import { changed, useFields } from "./useFields";
+import { SecretFields } from "./SecretFields";
 import { useRollout } from "./useRollout";
 
 const EFFECTS = {
@@ -15,68 +12,24 @@ const EFFECTS = {
 };
 
 /** Edits an elastic cluster's private network, keypair, bastion and secrets. */
-export default function AccessElastic(props: { item: Cluster; onClose(): void }) {
-  return props.item.elastic === undefined ? null : <Form {...props} elastic={props.item.elastic} />;
-}
-
-function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
-  const { item, onClose } = props;
-  const [before] = useState(() => accessOf(props.elastic));
-  const { cloud } = props.elastic;
-  const [fields, set] = useFields(before);
-  const [secrets] = useState(props.elastic.secrets);
-  const [uses, setUses] = useState(() => usesOf(secrets));
-  const clouds = useList(apiPath("clouds")).items ?? [];
+export default function AccessElastic({ item, onClose }: { item: Cluster; onClose(): void }) {
+  const { image, bastionImage, rollout } = item.elastic ?? {};
+  const form = useElasticForm(item, { bastionImage: bastionImage === image ? "" : bastionImage });
   const action = useRollout(item.id, onClose);
-  const reason = noBastion(
-    fields,
-    clouds.find(({ id }) => id === cloud),
-  );
-
-  function submit() {
-    const createBastion = fields.createBastion && reason === undefined;
-    const { bastionImage, ...access } = changed(before, { ...fields, createBastion });
-    const rest = { ...access, ...secretsPatch(uses, secrets) };
-    const patch = createBastion && bastionImage !== undefined ? { ...rest, bastionImage } : rest;
-    if (Object.keys(patch).length === 0) {
-      onClose();
-    } else {
-      void action.run(patch);
-    }
-  }
-
+  const { cloud } = form.values;
   return (
     <FormDialog
       title={`Network and keys of ${item.name}`}
-      description={EFFECTS[props.elastic.rollout.mode]}
+      description={rollout && EFFECTS[rollout.mode]}
       submit="Save"
+      form={form}
       action={action}
-      fields={["backendNetwork", "keypair", "bastionImage", "secrets"]}
-      onSubmit={submit}
+      onSubmit={(patch) => (Object.keys(patch).length === 0 ? onClose() : action.run(patch))}
       onClose={onClose}
     >
-      <AccessFields fields={fields} set={set} problem={action.problem} cloud={cloud} />
-      <BastionFields
-        requested={fields.createBastion}
-        onToggle={set("createBastion")}
-        image={fields.bastionImage}
-        onImage={set("bastionImage")}
-        problem={action.problem}
-        cloud={cloud}
-        reason={reason}
-      />
-      {cloud === "" ? (
-        <SecretFields uses={uses} onChange={setUses} problem={action.problem} />
-      ) : null}
+      <AccessFields cloud={cloud} />
+      <BastionFields />
+      {cloud === "" ? <SecretFields /> : null}
     </FormDialog>
   );
-}
-
-function accessOf({ backendNetwork, keypair, createBastion, bastionImage, image }: Elastic) {
-  return {
-    backendNetwork,
-    keypair,
-    createBastion,
-    bastionImage: bastionImage === image ? "" : bastionImage,
-  };
 }

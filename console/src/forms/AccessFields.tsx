@@ -1,38 +1,28 @@
 import type { ReactNode } from "react";
 import { Link } from "react-router";
-import type { ApiProblem } from "~/api/problem";
 import { FieldRow } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
 import { useAccess } from "./useAccess";
-import { fieldError } from "./useAction";
+import { useEnclosingForm } from "./useForm";
 
-/** Fields for the private network and the SSH keypair of instances. */
-export function AccessFields(props: {
-  fields: { backendNetwork: string; keypair: string };
-  set(name: "backendNetwork" | "keypair"): (value: string) => void;
-  problem: ApiProblem | undefined;
-  /** The cloud's id; empty for the cluster's own workers. */
-  cloud?: string;
-}) {
-  const { fields, set, problem, cloud = "" } = props;
+/** Fields for the private network and the SSH keypair of instances, in a cloud if one is given. */
+export function AccessFields({ cloud = "" }: { cloud?: string }) {
+  const form = useEnclosingForm<"CreateInstanceRequest" | "CreateClusterRequest">();
   const { networks, keypairs, lacksNetwork, lacksKeypair } = useAccess(cloud);
   return (
     <FieldRow>
-      <SelectField
+      <form.Select
+        name="backendNetwork"
         label="Private network"
         hint={lacksNetwork ? MAKE : undefined}
-        value={fields.backendNetwork}
-        choices={[{ value: "", label: cloud === "" ? "None" : "The cloud's default" }, ...networks]}
-        onChange={set("backendNetwork")}
-        error={fieldError(problem, "backendNetwork")}
+        none={cloud === "" ? "None" : "The cloud's default"}
+        choices={networks}
       />
-      <SelectField
+      <form.Select
+        name="keypair"
         label="Keypair"
         hint={lacksKeypair ? MAKE : undefined}
-        value={fields.keypair}
-        choices={[{ value: "", label: "None" }, ...keypairs]}
-        onChange={set("keypair")}
-        error={fieldError(problem, "keypair")}
+        none="None"
+        choices={keypairs}
       />
     </FieldRow>
   );

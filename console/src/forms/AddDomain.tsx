@@ -1,16 +1,13 @@
-import { useCallback } from "react";
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
-import type { Cluster, Domain } from "~/api/types/cluster";
+import type { Cluster } from "~/api/types/cluster";
 import type { Instance } from "~/api/types/instance";
-import { TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
 import { showToast } from "~/ui/toasts";
-import { AllowHttp, CertificateFields, NO_CERTIFICATE } from "./CertificateFields";
+import { AcmeTerms, AllowHttp, CertificateFields } from "./CertificateFields";
+import { DNS_NAME } from "./dnsName";
 import { FormDialog } from "./FormDialog";
-import { dnsNameOf } from "./dnsName";
-import { fieldError, useAction } from "./useAction";
-import { useFields } from "./useFields";
+import { useAction } from "./useAction";
+import { useForm } from "./useForm";
 
 const SOURCES = [
   {
@@ -27,94 +24,73 @@ const SOURCES = [
 ];
 
 /** Adds a domain to an elastic cluster or an instance. The API says if it cannot have one. */
-export default function AddDomain({
-  item,
-  onClose,
-}: {
-  item: Cluster | Instance;
-  onClose(): void;
-}) {
+export default function AddDomain(props: { item: Cluster | Instance; onClose(): void }) {
+  const { item, onClose } = props;
   const single = "ports" in item;
   const elastic = single ? undefined : item.elastic;
-  const ports = single ? [...new Set(item.ports.map(({ inside }) => String(inside)))] : [];
+  const ports = single ? [...new Set(item.ports.map(({ inside }) => inside))] : [];
   const { dnsName = "", domains = [] } = elastic ?? {};
   const unserved = dnsName.includes(".") && !domains.some((each) => each.name === dnsName);
-  const [fields, set] = useFields({
-    ...NO_CERTIFICATE,
-    name: unserved ? dnsName : "",
-    from: "service",
-    port: ports[0] ?? "",
-    allowHttp: false,
-  });
-  const done = useCallback(
-    (made: Domain) => {
-      showToast(`${made.name} is added`);
-      onClose();
-    },
-    [onClose],
+  const form = useForm(
+    "AddDomainRequest",
+    { name: unserved ? dnsName : "", port: ports[0] },
+    { from: "service" },
   );
-  const action = useAction(sender("POST", apiPath("domains")), done);
-  const { problem } = action;
+  const action = useAction(sender("POST", apiPath("domains")), (made) => {
+    showToast(`${made.name} is added`);
+    onClose();
+  });
   const target =
     elastic?.publishedName || elastic?.balancers.map((each) => each.address).join(" and ");
-  const ordered = fields.from === "service";
-  const passthrough = fields.from === "application";
-  const { email, certificate, key, allowHttp } = fields;
-  const source = ordered ? { agree: true, email: email.trim() } : { certificate, key };
-
-  function submit() {
-    void action.run({
-      name: dnsNameOf(fields.name),
-      ...(single ? { instance: item.id, port: Number(fields.port) } : { cluster: item.id }),
-      ...(passthrough ? { passthrough } : { ...source, allowHttp }),
-    });
-  }
-
+  const { from, agree, port } = form.values;
+  const owner = single ? { instance: item.id, port } : { cluster: item.id };
   return (
     <FormDialog
       title={`Add a domain to ${item.name}`}
       description="A name under which it is served over TLS."
       submit="Add domain"
+      form={form}
       action={action}
-      fields={["name", ...(passthrough ? [] : Object.keys(source))]}
-      reason={ordered && !fields.agree ? "Agree to the terms first." : undefined}
-      onSubmit={submit}
+      reason={from === "service" && !agree ? "Agree to the terms first." : undefined}
+      onSubmit={(body) => action.run({ ...body, ...owner })}
       onClose={onClose}
     >
-      <TextField
+      <form.Text
+        name="name"
         label="Name"
+        as={DNS_NAME}
         placeholder="www.example.org"
         hint={`Point it at ${target || "the load balancers"}.`}
-        value={fields.name}
-        onChange={set("name")}
-        error={fieldError(problem, "name")}
       />
       {ports.length > 1 ? (
-        <SelectField
+        <form.Select
+          name="port"
           label="Port in the instance"
-          value={fields.port}
-          choices={ports.map((port) => ({ value: port, label: port }))}
-          onChange={set("port")}
+          choices={ports.map((value) => ({ value, label: String(value) }))}
         />
       ) : null}
-      <SelectField
-        label="Certificate"
-        value={fields.from}
-        choices={SOURCES}
-        onChange={set("from")}
-      />
-      {passthrough ? null : (
+      <form.Select name="from" label="Certificate" choices={SOURCES} />
+      {from === "service" ? (
         <>
-          <CertificateFields
-            ordered={ordered}
-            fields={fields}
-            set={set}
-            onAgree={set("agree")}
-            problem={problem}
+          <form.Text
+            name="email"
+            label="E-mail"
+            type="email"
+            optional
+            hint="Contact address for Let's Encrypt."
           />
-          <AllowHttp checked={allowHttp} onChange={set("allowHttp")} />
+          <form.Check
+            name="agree"
+            label={
+              <span>
+                I agree to the <AcmeTerms />
+              </span>
+            }
+          />
         </>
-      )}
+      ) : null}
+      {from === "own" ? <CertificateFields /> : null}
+      {from === "application" ? <form.Fixed name="passthrough" value /> : <AllowHttp />}
     </FormDialog>
   );
 }

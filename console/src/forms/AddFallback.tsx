@@ -1,45 +1,36 @@
-import { useState } from "react";
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { Route } from "~/api/types/vpn";
-import { TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
 import { FormDialog } from "./FormDialog";
-import { AcmeNotice } from "./WayFields";
-import { fieldError, useAction } from "./useAction";
-import { WAY_CHOICES, wayOf } from "./way";
+import { AcmeNotice, ProtocolField, REALITY } from "./ProtocolFields";
+import { useAction } from "./useAction";
+import { useForm } from "./useForm";
 
-export default function AddFallback(props: { item: Route; onClose(): void }) {
-  const [label, setLabel] = useState("VLESS + gRPC + Reality");
-  const [domain, setDomain] = useState("");
+export default function AddFallback({ item, onClose }: { item: Route; onClose(): void }) {
+  const form = useForm("AddFallbackRequest", { ...REALITY, transport: "grpc" });
   const action = useAction(
-    sender("POST", apiPath("routes/{route}:add-fallback", props.item.id)),
-    props.onClose,
+    sender("POST", apiPath("routes/{route}:add-fallback", item.id)),
+    onClose,
   );
-  const way = wayOf(label);
-  const serverName = way.security === "tls" ? domain.trim() : "";
   return (
     <FormDialog
       scope="topology"
-      title={`Add a fallback to ${props.item.name}`}
-      description="Each of its servers gets a second way in, on the same port where possible. Apps with a sing-box, Mihomo or Xray profile switch by themselves; others show one more line."
+      title={`Add a fallback to ${item.name}`}
+      description="Each server of the route gets a second inbound with another protocol or transport. It uses the same port where possible. Apps with a sing-box, Mihomo or Xray profile switch by themselves. Other apps show one more line."
       submit="Add fallback"
+      form={form}
       action={action}
-      fields={["serverName"]}
-      onSubmit={() => void action.run({ ...way, ...(serverName ? { serverName } : {}) })}
-      onClose={props.onClose}
+      onClose={onClose}
     >
-      <SelectField label="Way in" value={label} choices={WAY_CHOICES} onChange={setLabel} />
-      {way.security === "tls" ? (
+      <ProtocolField />
+      {form.values.security === "tls" ? (
         <>
-          <TextField
+          <form.Text
+            name="serverName"
             label="Domain"
             optional
             hint="{node} stands for each worker's name."
             placeholder="{node}.example.org"
-            value={domain}
-            onChange={setDomain}
-            error={fieldError(action.problem, "serverName")}
           />
           <AcmeNotice />
         </>

@@ -1,42 +1,35 @@
-import type { ApiProblem } from "~/api/problem";
+import { apiPath } from "~/api/paths";
 import type { Cloud } from "~/api/types/instance";
-import { SelectField } from "~/ui/SelectField";
-import { Switch } from "~/ui/Switch";
-import { fieldError } from "./useAction";
+import { useList } from "~/live/useList";
+import { useElasticFields } from "./elastic";
 import { useOffer } from "./useOffer";
 
 /** Fields for the SSH bastion: a switch and its image. */
-export function BastionFields(props: {
-  /** Whether the switch is on. */
-  requested: boolean;
-  onToggle(on: boolean): void;
-  image: string;
-  onImage(image: string): void;
-  problem: ApiProblem | undefined;
-  cloud: string;
-  /** Why a bastion is not possible, if it is not. */
-  reason: string | undefined;
-}) {
-  const { problem, reason } = props;
-  const { images } = useOffer(props.cloud);
-  const on = props.requested && reason === undefined;
+export function BastionFields() {
+  const { form, cloud } = useElasticFields();
+  const { images } = useOffer(cloud);
+  const clouds = useList(apiPath("clouds")).items ?? [];
+  const reason = noBastion(
+    form.values,
+    clouds.find(({ id }) => id === cloud),
+  );
+  const on = form.values.createBastion && reason === undefined;
   return (
     <>
-      <Switch
+      <form.Switch
+        name="createBastion"
         label="Bastion"
         hint={reason ?? "An extra instance that gives SSH access to the private network."}
-        checked={on}
-        onChange={props.onToggle}
+        value={on}
         disabled={reason !== undefined}
       />
       {on ? (
-        <SelectField
+        <form.Select
+          name="bastionImage"
           label="Image of the bastion"
           hint="It must have OpenSSH."
-          value={props.image}
-          choices={[{ value: "", label: "Same as the instances" }, ...images]}
-          onChange={props.onImage}
-          error={fieldError(problem, "bastionImage")}
+          none="Same as the instances"
+          choices={images}
         />
       ) : null}
     </>
@@ -44,7 +37,7 @@ export function BastionFields(props: {
 }
 
 /** Why a bastion is not possible; undefined if it is. */
-export function noBastion(
+function noBastion(
   fields: { backendNetwork: string; keypair: string },
   cloud: Cloud | undefined,
 ): string | undefined {

@@ -27,6 +27,9 @@ test("missing values are reported beside their fields", async ({ page, enter }) 
   await enter("/clusters/self?dialog=connect");
   await expect(page.getByLabel("Address")).toBeFocused();
   await page.getByRole("button", { name: "Connect", exact: true }).click();
+  await expect(page.getByLabel("Address")).toHaveAccessibleDescription(/is required/);
+  await page.getByLabel("Address").fill("no address!");
+  await page.getByRole("button", { name: "Connect", exact: true }).click();
   await expect(page.getByLabel("Address")).toHaveAccessibleDescription(
     /a host name or an IP address/,
   );

@@ -1,16 +1,13 @@
-import { useCallback, useState } from "react";
+import { useState } from "react";
 import { sender } from "~/api/client";
-import { apiPath, type ApiPath } from "~/api/paths";
-import type { Operation } from "~/api/types/work";
-import { useDialog } from "~/app/useDialog";
-import { useLive } from "~/live/hooks";
-import { ConnectFields, type ConnectValues } from "./ConnectFields";
-import { HostKey } from "./HostKey";
+import type { BodyOf } from "~/api/operations";
+import { type ApiPath, apiPath } from "~/api/paths";
+import { ConnectFields } from "./ConnectFields";
 import { FormDialog } from "./FormDialog";
-import { parsePort, PORT_ERROR } from "./inbound";
+import { HostKey } from "./HostKey";
 import { ALL_PURPOSES } from "./PurposeField";
-import { useAction } from "./useAction";
-import { useFields } from "./useFields";
+import { useForm } from "./useForm";
+import { useOperation } from "./useOperation";
 
 /** What the SSH dialog does: add a node or create a cluster. */
 export interface Purpose {
@@ -30,114 +27,56 @@ const NODE: Purpose = {
   cluster: false,
 };
 
-const FIELDS = [
-  "name",
-  "role",
-  "zone",
-  "server",
-  "server.host",
-  "server.port",
-  "server.user",
-  "server.password",
-  "server.privateKey",
-];
-
 /** Adds a server to the cluster over SSH. */
 export default function ConnectServer(props: { onClose(): void }) {
   return <Connect purpose={NODE} onClose={props.onClose} />;
 }
 
 /** The SSH dialog: the form, then the host key confirmation, then the operation's progress. */
-export function Connect(props: { purpose: Purpose; onClose(): void }) {
-  const { path, cluster } = props.purpose;
-  const { store } = useLive();
-  const { show } = useDialog();
-  const [fields, set] = useFields<ConnectValues>({
-    name: "",
-    role: "worker",
-    purposes: ALL_PURPOSES,
-    installPackages: true,
-    zone: "",
-    host: "",
-    port: "22",
-    user: "root",
-    way: "password",
-    password: "",
-    privateKey: "",
-  });
-  const [portError, setPortError] = useState<string>();
-  const done = useCallback(
-    (operation: Operation) => {
-      store.put("operations", operation);
-      show("operation", operation.id);
+export function Connect({ purpose, onClose }: { purpose: Purpose; onClose(): void }) {
+  const { path, cluster, ...texts } = purpose;
+  const form = useForm(
+    "ConnectNodeRequest",
+    {
+      role: "worker",
+      purposes: ALL_PURPOSES,
+      installPackages: true,
+      server: { port: 22, user: "root" },
     },
-    [store, show],
+    { method: "password" },
   );
-  const action = useAction(sender("POST", path), done);
+  const [sent, setSent] = useState<BodyOf<"nodes", "POST">>();
+  const action = useOperation(sender("POST", path));
   const hostKey =
     action.problem?.code === "host_key_unconfirmed" ? action.problem.text("hostKey") : undefined;
 
-  function submit(confirmed?: string) {
-    const port = parsePort(fields.port);
-    setPortError(port === undefined ? PORT_ERROR : undefined);
-    if (port !== undefined) {
-      void action.run(requestOf(fields, port, confirmed, cluster));
-    }
+  function send(body: BodyOf<"nodes", "POST">) {
+    setSent(body);
+    void action.run(body);
   }
 
-  if (hostKey !== undefined) {
+  if (hostKey !== undefined && sent !== undefined) {
     return (
       <HostKey
-        host={fields.host}
+        host={sent.server.host}
         hostKey={hostKey}
         busy={action.busy}
         onBack={action.clear}
-        onClose={props.onClose}
-        onConfirm={() => submit(hostKey)}
+        onClose={onClose}
+        onConfirm={() => send({ ...sent, server: { ...sent.server, hostKey } })}
       />
     );
   }
   return (
     <FormDialog
+      {...texts}
       scope={cluster ? "other" : "topology"}
-      title={props.purpose.title}
-      description={props.purpose.description}
-      submit={props.purpose.submit}
+      form={form}
       action={action}
-      fields={FIELDS}
-      onSubmit={() => submit()}
-      onClose={props.onClose}
+      onSubmit={send}
+      onClose={onClose}
     >
-      <ConnectFields
-        values={fields}
-        set={set}
-        problem={action.problem}
-        portError={portError}
-        cluster={cluster}
-      />
+      <ConnectFields cluster={cluster} />
     </FormDialog>
   );
-}
-
-function requestOf(
-  fields: ConnectValues,
-  port: number,
-  hostKey: string | undefined,
-  cluster: boolean,
-) {
-  const { name, role, zone, host, user, way, password, privateKey } = fields;
-  return {
-    name: name.trim() || undefined,
-    ...(cluster ? {} : { role }),
-    ...(cluster || role !== "worker" ? {} : { purposes: fields.purposes }),
-    ...(cluster || fields.installPackages ? {} : { installPackages: false }),
-    zone: zone.trim(),
-    server: {
-      host: host.trim(),
-      port,
-      user: user.trim(),
-      ...(way === "password" ? { password } : { privateKey }),
-      ...(hostKey === undefined ? {} : { hostKey }),
-    },
-  };
 }

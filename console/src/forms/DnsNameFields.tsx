@@ -1,41 +1,32 @@
 import { newRequestId, sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
-import { type ApiProblem, asProblem } from "~/api/problem";
-import { Check } from "~/ui/CheckList";
-import { TextField } from "~/ui/Field";
+import { asProblem } from "~/api/problem";
 import { warn } from "~/ui/toasts";
 import { AcmeTerms } from "./CertificateFields";
-import { dnsNameOf } from "./dnsName";
-import { fieldError } from "./useAction";
+import { DNS_NAME } from "./dnsName";
+import { useEnclosingForm } from "./useForm";
 
 /** The DNS name of a new elastic cluster. A full name can get a certificate at once. */
-export function DnsNameFields(props: {
-  fields: { dnsName: string; certificate: boolean };
-  onName(name: string): void;
-  onCertificate(wanted: boolean): void;
-  problem: ApiProblem | undefined;
-}) {
-  const { dnsName, certificate } = props.fields;
+export function DnsNameFields() {
+  const form = useEnclosingForm<"CreateClusterRequest", { certificate: boolean }>();
   return (
     <>
-      <TextField
+      <form.Text
+        name="dnsName"
         label="DNS name"
+        as={DNS_NAME}
         optional
         placeholder="shop.example.org"
         hint="Covey keeps the record of a name in its DNS zone, or in the cloud's. Point any other name at the load balancers yourself."
-        value={dnsName}
-        onChange={props.onName}
-        error={fieldError(props.problem, "dnsName")}
       />
-      {dnsNameOf(dnsName).includes(".") ? (
-        <Check
+      {form.values.dnsName.includes(".") ? (
+        <form.Check
+          name="certificate"
           label={
             <span>
               Get a certificate for it; I agree to the <AcmeTerms />
             </span>
           }
-          checked={certificate}
-          onChange={props.onCertificate}
         />
       ) : null}
     </>

@@ -1,51 +1,36 @@
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { Domain } from "~/api/types/cluster";
-import { Switch } from "~/ui/Switch";
 import { showToast } from "~/ui/toasts";
-import { AllowHttp, CertificateFields, NO_CERTIFICATE } from "./CertificateFields";
+import { AllowHttp, CertificateFields } from "./CertificateFields";
 import { FormDialog } from "./FormDialog";
 import { useAction } from "./useAction";
-import { useFields } from "./useFields";
+import { useForm } from "./useForm";
 
 /** Replaces a domain's certificate, or changes its redirect. */
-export function EditDomain({ domain, onClose }: { domain: Domain; onClose(): void }) {
-  const [fields, set] = useFields({
-    ...NO_CERTIFICATE,
-    allowHttp: domain.allowHttp,
-    replace: false,
-  });
-  const action = useAction(sender("PATCH", apiPath("domains/{domain}", domain.id)), () => {
-    showToast(`${domain.name} is changed`);
+export function EditDomain({ item, onClose }: { item: Domain; onClose(): void }) {
+  const form = useForm("UpdateDomainRequest", { allowHttp: item.allowHttp }, { replace: false });
+  const action = useAction(sender("PATCH", apiPath("domains/{domain}", item.id)), () => {
+    showToast(`${item.name} is changed`);
     onClose();
   });
-  const { allowHttp, replace, certificate, key } = fields;
-  const own = replace ? { certificate, key } : {};
+  const { replace, certificate } = form.values;
   return (
     <FormDialog
-      title={`Edit ${domain.name}`}
+      title={`Edit ${item.name}`}
       submit="Save"
+      form={form}
       action={action}
-      fields={Object.keys(own)}
-      onSubmit={() => void action.run({ allowHttp, ...own })}
+      reason={replace && certificate === "" ? "Paste the certificate first." : undefined}
       onClose={onClose}
     >
-      <AllowHttp checked={allowHttp} onChange={set("allowHttp")} />
-      <Switch
+      <AllowHttp />
+      <form.Switch
+        name="replace"
         label="Replace the certificate"
-        hint={`For all paths of this host. No connection is dropped.${domain.acme ? " Automatic renewal ends." : ""}`}
-        checked={replace}
-        onChange={set("replace")}
+        hint={`For all paths of this host. No connection is dropped.${item.acme ? " Automatic renewal ends." : ""}`}
       />
-      {replace ? (
-        <CertificateFields
-          ordered={false}
-          fields={fields}
-          set={set}
-          onAgree={set("agree")}
-          problem={action.problem}
-        />
-      ) : null}
+      {replace ? <CertificateFields /> : null}
     </FormDialog>
   );
 }

@@ -18,7 +18,7 @@ export function HostKey(props: {
   return (
     <Dialog
       title="Is this your server?"
-      description={`${props.host} shows this host key.`}
+      description={`${props.host} presents this host key.`}
       onClose={props.onClose}
     >
       <DialogBody>

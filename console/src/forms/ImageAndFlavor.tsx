@@ -1,44 +1,27 @@
-import { type ApiProblem, asProblem } from "~/api/problem";
+import { asProblem } from "~/api/problem";
 import { FieldRow } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
-import { SelectField } from "~/ui/SelectField";
-import { fieldError } from "./useAction";
+import { useElasticFields } from "./elastic";
 import { useOffer } from "./useOffer";
 import { useRoom } from "./useRoom";
 
-/** The image and flavor fields, side by side. */
-export function ImageAndFlavor(props: {
-  fields: { image: string; flavor: string };
-  set(name: "image" | "flavor"): (value: string) => void;
-  problem: ApiProblem | undefined;
-  /** The cloud's id; empty for the cluster's own workers. */
-  cloud?: string;
-}) {
-  const { fields, set, problem } = props;
-  const { cloud = "" } = props;
-  const offer = useOffer(cloud);
-  const room = useRoom(cloud === "" ? fields.flavor : "");
-  if (offer.error) {
-    return <Notice tone="bad">{asProblem(offer.error).detail}</Notice>;
+/** The image and flavor fields of an elastic cluster, side by side. */
+export function ImageAndFlavor() {
+  const { form, cloud } = useElasticFields();
+  const { images, flavors, error } = useOffer(cloud);
+  const room = useRoom(cloud === "" ? form.values.flavor : "");
+  if (error) {
+    return <Notice tone="bad">{asProblem(error).detail}</Notice>;
   }
   return (
     <FieldRow>
-      <SelectField
-        label="Image"
-        placeholder="Choose one"
-        value={fields.image}
-        choices={offer.images}
-        onChange={set("image")}
-        error={fieldError(problem, "image")}
-      />
-      <SelectField
+      <form.Select name="image" label="Image" placeholder="Choose one" choices={images} />
+      <form.Select
+        name="flavor"
         label="Flavor"
         hint={room}
         placeholder="Choose one"
-        value={fields.flavor}
-        choices={offer.flavors}
-        onChange={set("flavor")}
-        error={fieldError(problem, "flavor")}
+        choices={flavors}
       />
     </FieldRow>
   );

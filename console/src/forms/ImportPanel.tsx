@@ -2,17 +2,15 @@ import { useEffect, useRef, useState } from "react";
 import type { ImportReport } from "~/api/types/vpn";
 import { useItems } from "~/live/hooks";
 import { Button } from "~/ui/Button";
-import { CheckList } from "~/ui/CheckList";
 import { Dialog, DialogBody, DialogFooter } from "~/ui/Dialog";
-import { FieldFrame, FieldStack, TextField } from "~/ui/Field";
+import { FieldFrame, FieldStack } from "~/ui/Field";
 import { More } from "~/ui/More";
-import { SelectField } from "~/ui/SelectField";
-import { Switch } from "~/ui/Switch";
+import { byId } from "./choices";
 import { FormDialog } from "./FormDialog";
 import { ImportSummary } from "./ImportSummary";
 import { type ImportRequest, discardUpload, runImport, uploadFiles } from "./panelUpload";
 import { useAction } from "./useAction";
-import { useFields } from "./useFields";
+import { useEnclosingForm, useForm } from "./useForm";
 
 const PANELS = [
   {
@@ -44,36 +42,15 @@ const STARTS = [
   { value: "on", label: "Start them" },
 ];
 
-const EMPTY = {
-  software: "marzban",
-  nodes: [] as readonly string[],
-  start: "default",
-  name: "",
-  urls: "",
-  anyVersion: false,
-};
-
 /** One run of the importer: a plan, or the import of a plan. */
 interface Run {
   files: readonly File[];
   request: ImportRequest;
 }
 
-function requestOf(fields: typeof EMPTY): ImportRequest {
-  return {
-    software: fields.software,
-    apply: false,
-    name: fields.name.trim() || fields.software,
-    nodes: [...fields.nodes],
-    urls: fields.urls.split(/\s+/).filter((url) => url !== ""),
-    anyVersion: fields.anyVersion,
-    ...(fields.start === "default" ? {} : { start: fields.start === "on" }),
-  };
-}
-
 /** Leads from a panel's files to the plan, and from there to the import. */
 export default function ImportPanel(props: { onClose(): void }) {
-  const [fields, set] = useFields(EMPTY);
+  const form = useForm("RunImportRequest", { software: "marzban" }, { starts: "default" });
   const [files, setFiles] = useState<File[]>([]);
   const [progress, setProgress] = useState("");
   const [shown, setShown] = useState<Run & { report: ImportReport }>();
@@ -107,11 +84,12 @@ export default function ImportPanel(props: { onClose(): void }) {
   }, setShown);
 
   // The fields can change while a plan is made, so the import repeats the plan's own request.
-  const submit = () =>
-    void action.run({
-      files,
-      request: shown ? { ...shown.request, apply: true } : requestOf(fields),
-    });
+  function submit(body: ImportRequest) {
+    const { software, name, starts } = form.values;
+    const start = starts === "default" ? undefined : starts === "on";
+    const planned = { ...body, name: name || software, start, apply: false };
+    void action.run({ files, request: shown ? { ...shown.request, apply: true } : planned });
+  }
 
   function back() {
     setShown(undefined);
@@ -129,11 +107,11 @@ export default function ImportPanel(props: { onClose(): void }) {
       description={
         report && !action.busy
           ? "Nothing has changed yet."
-          : "Users keep their links and their server lines."
+          : "Users keep their subscription URLs and their share links."
       }
       submit={report ? "Import" : "Show the plan"}
       action={action}
-      fields={[]}
+      form={form}
       reason={files.length === 0 ? "Choose the panel's files." : undefined}
       aside={report && !action.busy ? <Button onClick={back}>Back</Button> : null}
       onSubmit={submit}
@@ -142,31 +120,23 @@ export default function ImportPanel(props: { onClose(): void }) {
       {report ? (
         <ImportSummary report={report} />
       ) : (
-        <SourceFields form={[fields, set]} files={files} onFiles={setFiles} />
+        <SourceFields files={files} onFiles={setFiles} />
       )}
       {action.busy ? <output>{progress}</output> : null}
     </FormDialog>
   );
 }
 
-function SourceFields(props: {
-  form: ReturnType<typeof useFields<typeof EMPTY>>;
-  files: File[];
-  onFiles(files: File[]): void;
-}) {
-  const [fields, set] = props.form;
+function SourceFields(props: { files: File[]; onFiles(files: File[]): void }) {
+  const form = useEnclosingForm<"RunImportRequest", { starts: string }>();
+  const { software } = form.values;
   const workers = useItems("nodes").items.filter(
     (node) => node.roles.includes("worker") && node.purposes.includes("vpn"),
   );
-  const needed = PANELS.find((panel) => panel.value === fields.software)?.files;
+  const needed = PANELS.find((panel) => panel.value === software)?.files;
   return (
     <>
-      <SelectField
-        label="Panel"
-        value={fields.software}
-        choices={PANELS}
-        onChange={set("software")}
-      />
+      <form.Select name="software" label="Panel" choices={PANELS} />
       <FieldFrame
         label="Files"
         hint={`${needed} Add the TLS certificates and keys under their own names.`}
@@ -185,41 +155,28 @@ function SourceFields(props: {
         <p>Chosen: {props.files.map((file) => file.name).join(", ")}</p>
       ) : null}
       {workers.length > 1 ? (
-        <CheckList
-          label="Workers that get the inbounds"
-          items={workers.map((node) => ({ value: node.id, label: node.name }))}
-          chosen={fields.nodes}
-          onChange={set("nodes")}
-        />
+        <form.Checks name="nodes" label="Workers that get the inbounds" choices={byId(workers)} />
       ) : null}
-      <SelectField
-        label="Inbounds and old links"
-        value={fields.start}
-        choices={STARTS}
-        onChange={set("start")}
-      />
-      <More label="More" wrong={false}>
-        <TextField
+      <form.Select name="starts" label="Inbounds and imported subscription URLs" choices={STARTS} />
+      <More label="More">
+        <form.Text
+          name="name"
           label="Name"
           optional
           hint="Needed for a second panel of the same kind."
-          placeholder={fields.software}
-          value={fields.name}
-          onChange={set("name")}
+          placeholder={software}
         />
-        <TextField
-          label="Addresses of the old links"
+        <form.Text
+          name="urls"
+          label="Imported subscription URLs"
           optional
-          hint="Links without their tokens, if the plan shows the wrong ones."
+          hint="Enter them without their tokens, if the plan shows the wrong ones."
           placeholder="https://panel.example.org:8000/sub"
-          value={fields.urls}
-          onChange={set("urls")}
         />
-        <Switch
+        <form.Switch
+          name="anyVersion"
           label="Any version"
           hint="Also read a newer version or a fork."
-          checked={fields.anyVersion}
-          onChange={set("anyVersion")}
         />
       </More>
     </>

@@ -25,7 +25,7 @@ export function ImportSummary({ report }: { report: ImportReport }) {
       <Facts>
         <Fact name="Users">{`${totals.asTheyAre} as they are, ${totals.changed} with changes, ${totals.incomplete} with losses`}</Fact>
         <Fact name="In Covey">{`${totals.created} new, ${totals.updated} updated, ${totals.refused} refused`}</Fact>
-        <Fact name="Old links">{report.urls.join(", ") || "None"}</Fact>
+        <Fact name="Imported subscription URLs">{report.urls.join(", ") || "None"}</Fact>
         <Fact name="Files read">
           {report.files.map((file) => file.split("/").pop()).join(", ")}
         </Fact>
@@ -46,10 +46,10 @@ export function ImportSummary({ report }: { report: ImportReport }) {
         title="What changes"
         notes={report.notes.filter((note) => !note.lost)}
       />
-      <More label={plural(report.inbounds.length, "inbound")} wrong={false}>
+      <More label={plural(report.inbounds.length, "inbound")}>
         <Items items={report.inbounds} />
       </More>
-      <More label={plural(all, "user")} wrong={false}>
+      <More label={plural(all, "user")}>
         <TextField
           label="Find a user"
           hint={`Shows up to ${SHOWN_USERS} of ${report.users.length}, those with notes first.`}

@@ -5,7 +5,7 @@ import { AcmeForm } from "~/pages/settings/PublicCertificate";
 import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
 
-/** Warns that apps will refuse a subscription link's certificate, and offers to order one. */
+/** Warns that apps will refuse a subscription URL's certificate, and offers to order one. */
 export function LinkWarning(props: { warning: string; link: string }) {
   const [ordering, setOrdering] = useState(false);
   const reason = useWriteReason();
@@ -18,8 +18,8 @@ export function LinkWarning(props: { warning: string; link: string }) {
   const ordered = acme?.names.includes(host) ? acme.problem || "One is ordered." : "";
   return (
     <>
-      <Notice tone="warn" title="Most apps will refuse this link.">
-        {props.warning} {ordered} Single links work without a certificate.
+      <Notice tone="warn" title="Most apps will refuse this subscription URL.">
+        {props.warning} {ordered} Share links work without a certificate.
       </Notice>
       <Button reason={reason} onClick={() => setOrdering(true)}>
         Get a free certificate…

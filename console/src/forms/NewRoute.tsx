@@ -1,44 +1,24 @@
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { FormDialog } from "./FormDialog";
-import { RouteFields, type RouteValues } from "./RouteFields";
-import { SplitFields, type SplitValues } from "./SplitFields";
+import { RouteFields } from "./RouteFields";
 import { useCreate } from "./useCreate";
-import { useFields } from "./useFields";
+import { useForm } from "./useForm";
 
-export default function NewRoute(props: { onClose(): void }) {
-  const [fields, set] = useFields<RouteValues & SplitValues>({
-    name: "",
-    algorithm: "leastLoaded",
-    split: "default",
-    splitList: "",
-  });
-  const action = useCreate("routes", sender("POST", apiPath("routes")), props.onClose);
+export default function NewRoute({ onClose }: { onClose(): void }) {
+  const form = useForm("CreateRouteRequest");
+  const action = useCreate("routes", sender("POST", apiPath("routes")), onClose);
   return (
     <FormDialog
       scope="topology"
       title="New route"
       description="A pool of inbounds: one line in the user's app. While empty it is not shown."
       submit="Create route"
+      form={form}
       action={action}
-      fields={["name", "algorithm", "splitList"]}
-      onSubmit={() => void action.run({ ...fields, name: fields.name.trim() })}
-      onClose={props.onClose}
+      onClose={onClose}
     >
-      <RouteFields
-        values={fields}
-        onName={set("name")}
-        onAlgorithm={set("algorithm")}
-        problem={action.problem}
-      />
-
-      <SplitFields
-        of="route"
-        values={fields}
-        onMode={set("split")}
-        onList={set("splitList")}
-        problem={action.problem}
-      />
+      <RouteFields />
     </FormDialog>
   );
 }

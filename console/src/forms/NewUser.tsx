@@ -1,71 +1,27 @@
-import { useCallback, useState } from "react";
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
-import type { User } from "~/api/types/vpn";
 import { useDialog } from "~/app/useDialog";
-import { useItems } from "~/live/hooks";
 import { useTimeZone } from "~/live/useTimeZone";
 import { FormDialog } from "./FormDialog";
-import { termsOf } from "./terms";
 import { useCreate } from "./useCreate";
-import { useFields } from "./useFields";
-import {
-  LIMIT_ERROR,
-  type UserValues,
-  dateIn,
-  limitOf,
-  newUser,
-  takesPlan,
-  shownFields,
-} from "./user";
-import { UserFields } from "./UserFields";
+import { useForm } from "./useForm";
+import { UserFields, expiryIn } from "./UserFields";
 
-export default function NewUser(props: { onClose(): void }) {
-  const { show } = useDialog();
-  const routes = useItems("routes").items;
+export default function NewUser({ onClose }: { onClose(): void }) {
   const zone = useTimeZone();
-  const [fields, set] = useFields<UserValues>({
-    name: "",
-    limit: "",
-    lastDay: dateIn(30, zone),
-    zone,
-    routes: [],
-    note: "",
-    plan: "",
-    owner: "",
-    holdDays: "",
-    ...termsOf(),
-  });
-  const [limitError, setLimitError] = useState<string>();
-  const done = useCallback((user: User) => show("user-link", user.id), [show]);
-  const action = useCreate("users", sender("POST", apiPath("users")), done);
+  // The first expiry date depends on the time zone, which may arrive after the form has opened.
+  return <UserForm key={zone} zone={zone} onClose={onClose} />;
+}
 
-  const fromPlan = takesPlan(fields);
-  function submit() {
-    const limit = limitOf(fields.limit);
-    setLimitError(limit === undefined ? LIMIT_ERROR : undefined);
-    if (limit !== undefined) {
-      void action.run(newUser({ ...fields, zone }, limit));
-    }
-  }
-
+function UserForm({ zone, onClose }: { zone: string; onClose(): void }) {
+  const { show } = useDialog();
+  const form = useForm("CreateUserRequest", { expiresAt: expiryIn(30, zone) });
+  const action = useCreate("users", sender("POST", apiPath("users")), (user) =>
+    show("user-link", user.id),
+  );
   return (
-    <FormDialog
-      title="New user"
-      submit="Create user"
-      action={action}
-      fields={shownFields(fromPlan)}
-      onSubmit={submit}
-      onClose={props.onClose}
-    >
-      <UserFields
-        values={{ ...fields, zone }}
-        set={set}
-        fromPlan={fromPlan}
-        routes={routes}
-        problem={action.problem}
-        limitError={limitError}
-      />
+    <FormDialog title="New user" submit="Create user" form={form} action={action} onClose={onClose}>
+      <UserFields />
     </FormDialog>
   );
 }

@@ -1,68 +1,40 @@
-import type { ApiProblem } from "~/api/problem";
+import { useState } from "react";
 import { useItems } from "~/live/hooks";
-import { FieldRow, TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
+import { FieldRow } from "~/ui/Field";
 import { Switch } from "~/ui/Switch";
-import { fieldError } from "./useAction";
+import { byId } from "./choices";
+import { useEnclosingForm } from "./useForm";
 
-export interface Place {
-  /** Id of a worker; empty for any. */
-  node: string;
-  /** Whether the instance is pinned to that worker instead of only preferring it. */
-  only: boolean;
-  apart: string;
-  together: string;
-}
-
-/** Fields for an instance's placement constraints. */
-export function PlaceFields(props: {
-  fields: Place;
-  set(name: "node" | "apart" | "together"): (value: string) => void;
-  onOnly(on: boolean): void;
-  problem: ApiProblem | undefined;
-}) {
-  const { fields, set, problem } = props;
+/** Fields for a new instance's placement constraints. */
+export function PlaceFields() {
+  const form = useEnclosingForm<"CreateInstanceRequest">();
+  // Whether the instance is pinned to the worker instead of only preferring it.
+  const [only, setOnly] = useState(false);
   const workers = useItems("nodes").items.filter(
     ({ roles, purposes }) => roles.includes("worker") && purposes.includes("instances"),
   );
-  const word = (name: "apart" | "together", label: string) => (
-    <TextField
-      label={label}
-      placeholder="group name"
-      value={fields[name]}
-      onChange={set(name)}
-      error={fieldError(problem, name)}
-    />
-  );
   return (
     <>
-      <SelectField
+      <form.Select
+        name={only ? "node" : "prefer"}
         label="Runs on"
-        value={fields.node}
-        choices={[
-          { value: "", label: "The worker with the most free capacity" },
-          ...workers.map(({ id, name }) => ({ value: id, label: name })),
-        ]}
-        onChange={set("node")}
-        error={fieldError(problem, "node") ?? fieldError(problem, "prefer")}
+        none="The worker with the most free capacity"
+        choices={byId(workers)}
+        value={form.values.prefer}
+        onChange={(id) => form.set("prefer", id)}
       />
-      {fields.node === "" ? null : (
+      {form.values.prefer === "" ? null : (
         <Switch
           label="Only there"
           hint="Otherwise it runs elsewhere when that worker is unavailable or full."
-          checked={fields.only}
-          onChange={props.onOnly}
+          checked={only}
+          onChange={setOnly}
         />
       )}
       <FieldRow>
-        {word("apart", "Never on one worker with")}
-        {word("together", "On the same worker as")}
+        <form.Text name="apart" label="Never on one worker with" placeholder="group name" />
+        <form.Text name="together" label="On the same worker as" placeholder="group name" />
       </FieldRow>
     </>
   );
-}
-
-/** Converts the fields to their request form. */
-export function placeOf({ node, only, apart, together }: Place) {
-  return { apart, together, ...(only ? { node } : { prefer: node }) };
 }

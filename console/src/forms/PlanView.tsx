@@ -3,12 +3,12 @@ import type { Plan } from "~/api/types/shared";
 import { Advice } from "~/app/Advice";
 import { Notice } from "~/ui/Notice";
 import styles from "./PlanView.module.css";
-import { maySetAside } from "./plan";
+import { mayForce } from "./plan";
 
 /** Shows a removal's dry run: the resources it removes and its other effects. */
 export function PlanView(props: { plan: Plan }) {
   const { removes, effects, refusal } = props.plan;
-  if (refusal !== undefined && !maySetAside(props.plan)) {
+  if (refusal !== undefined && !mayForce(props.plan)) {
     return (
       <Notice tone="bad">
         <Advice text={refusal.detail} />

@@ -1,32 +1,22 @@
 import type { Node } from "~/api/types/cluster";
-import { CheckList } from "~/ui/CheckList";
+import { useEnclosingForm } from "./useForm";
 
-export type Purposes = Node["purposes"];
+type Purposes = Node["purposes"];
 
-const PURPOSES = [
-  { value: "vpn", label: "VPN" },
-  { value: "instances", label: "Instances" },
-  { value: "balancer", label: "Load balancers" },
-] as const;
+const NAMES = { vpn: "VPN", instances: "Instances", balancer: "Load balancers" };
 
-export const ALL_PURPOSES: Purposes = PURPOSES.map(({ value }) => value);
+export const ALL_PURPOSES = Object.keys(NAMES) as Purposes;
 
 /** Names a worker's purposes, such as "VPN, Load balancers". */
 export function purposeNames(purposes: Purposes): string {
-  return PURPOSES.filter(({ value }) => purposes.includes(value))
-    .map(({ label }) => label)
+  return ALL_PURPOSES.filter((each) => purposes.includes(each))
+    .map((each) => NAMES[each])
     .join(", ");
 }
 
 /** Chooses what a worker may be given. */
-export function PurposeField(props: { value: Purposes; onChange(purposes: Purposes): void }) {
-  return (
-    <CheckList
-      label="Purposes"
-      items={PURPOSES}
-      chosen={props.value}
-      error={props.value.length === 0 ? "Choose at least one." : undefined}
-      onChange={(chosen) => props.onChange(ALL_PURPOSES.filter((each) => chosen.includes(each)))}
-    />
-  );
+export function PurposeField() {
+  const form = useEnclosingForm<"UpdateNodeRequest">();
+  const error = form.values.purposes.length === 0 ? "Choose at least one." : undefined;
+  return <form.Checks name="purposes" label="Purposes" labels={NAMES} error={error} />;
 }

@@ -18,7 +18,7 @@ import { showToast } from "~/ui/toasts";
 import { DataLoss } from "./DataLoss";
 import { FormProblem } from "./FormProblem";
 import { PlanView } from "./PlanView";
-import { maySetAside } from "./plan";
+import { mayForce } from "./plan";
 import { useAction } from "./useAction";
 
 const TOPOLOGY = new Set<KindName>(["nodes", "inbounds", "routes"]);
@@ -75,7 +75,7 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   const action = useAction(send, done);
   const waiting = asks && plan.isPending;
   const refusal = plan.data?.refusal;
-  const may = maySetAside(plan.data);
+  const may = mayForce(plan.data);
 
   return (
     <Dialog title={props.title} onClose={onClose} focus={cancel}>

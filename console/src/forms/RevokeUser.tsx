@@ -4,8 +4,8 @@ import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
 import { useDialog } from "~/app/useDialog";
 import { useLive } from "~/live/hooks";
-import { showToast } from "~/ui/toasts";
 import { Notice } from "~/ui/Notice";
+import { showToast } from "~/ui/toasts";
 import { FormDialog } from "./FormDialog";
 import { useAction } from "./useAction";
 
@@ -16,7 +16,7 @@ export default function RevokeUser(props: { item: User; onClose(): void }) {
   const done = useCallback(
     (next: User) => {
       store.put("users", next);
-      showToast(`${next.name} has new links`);
+      showToast(`${next.name} has a new subscription URL`);
       show("user-link", next.id);
     },
     [store, show],
@@ -24,16 +24,14 @@ export default function RevokeUser(props: { item: User; onClose(): void }) {
   const action = useAction(sender("POST", apiPath("users/{user}:revoke", item.id)), done);
   return (
     <FormDialog
-      title={`Revoke the links of ${item.name}`}
+      title={`Revoke the credentials of ${item.name}`}
       submit="Revoke and make new ones"
       action={action}
-      fields={[]}
-      onSubmit={() => void action.run(undefined)}
       onClose={onClose}
     >
       <Notice tone="warn">
-        The current subscription link and its server credentials stop working immediately. You must
-        then give {item.name} the new link.
+        The current subscription URL and all share links stop working immediately. You must then
+        give {item.name} the new URL.
       </Notice>
     </FormDialog>
   );

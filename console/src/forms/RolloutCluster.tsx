@@ -3,11 +3,10 @@ import type { Cluster } from "~/api/types/cluster";
 import { More } from "~/ui/More";
 import { SelectField } from "~/ui/SelectField";
 import { Switch } from "~/ui/Switch";
+import { useElasticForm } from "./elastic";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor } from "./ImageAndFlavor";
-import { LifecycleFields, lifecycleBody, lifecycleOf } from "./LifecycleFields";
-import { fieldError } from "./useAction";
-import { useFields } from "./useFields";
+import { LifecycleFields } from "./LifecycleFields";
 import { useRollout } from "./useRollout";
 
 const MODES = [
@@ -40,39 +39,31 @@ const SURGE = { maxSurge: 1, maxUnavailable: 0 };
 /** Rolls out another image or flavor to an elastic cluster. */
 export default function RolloutCluster(props: { item: Cluster; image?: string; onClose(): void }) {
   const { item, onClose } = props;
-  const [fields, set] = useFields<{ image: string; flavor: string; mode: keyof typeof ROLLOUTS }>({
-    image: props.image ?? item.elastic?.image ?? "",
-    flavor: item.elastic?.flavor ?? "",
-    mode: "rolling",
-  });
+  const form = useElasticForm(item, { image: props.image ?? item.elastic?.image });
+  const action = useRollout(item.id, onClose);
+  const [mode, setMode] = useState<keyof typeof ROLLOUTS>("rolling");
   const wasInPlace = item.elastic?.rollout.maxSurge === 0;
   const [inPlace, setInPlace] = useState(wasInPlace);
   const limits = inPlace ? IN_PLACE : SURGE;
   // The cluster's own limits apply unless the switch is changed.
-  const rolloutOverride = { ...ROLLOUTS[fields.mode], ...(inPlace === wasInPlace ? {} : limits) };
-  const action = useRollout(item.id, onClose);
-  const { image, flavor, mode } = fields;
-  const cloud = item.elastic?.cloud ?? "";
-  const [before] = useState(() => lifecycleOf(item.elastic));
-  const [lifecycle, setLifecycle] = useFields(before);
-  const body = { image, flavor, rolloutOverride, ...lifecycleBody(lifecycle, before, cloud) };
+  const rolloutOverride = { ...ROLLOUTS[mode], ...(inPlace === wasInPlace ? {} : limits) };
+  const { image, flavor } = form.values;
   return (
     <FormDialog
       title={`New image for ${item.name}`}
       description="If the new instances do not become healthy, the update is rolled back."
       submit="Roll out"
+      form={form}
       action={action}
-      fields={["image", "flavor", ...Object.keys(before)]}
-      onSubmit={() => void action.run(body)}
+      onSubmit={(patch) => action.run({ ...patch, image, flavor, rolloutOverride })}
       onClose={onClose}
     >
-      <ImageAndFlavor fields={fields} set={set} problem={action.problem} cloud={cloud} />
+      <ImageAndFlavor />
       <SelectField
         label="Running instances"
         value={mode}
         choices={MODES}
-        onChange={set("mode")}
-        error={fieldError(action.problem, "rollout.mode")}
+        onChange={(next) => setMode(next)}
       />
       <Switch
         label="Replace in place"
@@ -80,13 +71,8 @@ export default function RolloutCluster(props: { item: Cluster; image?: string; o
         checked={inPlace}
         onChange={setInPlace}
       />
-      <More label="Release command and time-outs" wrong={(action.problem?.field ?? "") in before}>
-        <LifecycleFields
-          fields={lifecycle}
-          set={setLifecycle}
-          problem={action.problem}
-          cloud={cloud}
-        />
+      <More label="Release command and time-outs">
+        <LifecycleFields />
       </More>
     </FormDialog>
   );

@@ -3,66 +3,39 @@ import { call } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { ConnectionSearch } from "~/api/schema";
 import type { Inbound } from "~/api/types/vpn";
-import { FieldRow, TextField } from "~/ui/Field";
+import { FieldRow } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
-import { SelectField } from "~/ui/SelectField";
 import { Head, TableFrame } from "~/ui/Table";
 import { span } from "~/util/time";
 import { FormDialog } from "./FormDialog";
-import { fieldError, useAction } from "./useAction";
-import { useFields } from "./useFields";
+import { useAction } from "./useAction";
+import { useLocalForm } from "./useForm";
 
-const WITHIN = [60, 600, 3600, 86_400].map((s) => ({ value: String(s), label: span(s) }));
+const WITHIN = [60, 600, 3600, 86_400].map((value) => ({ value, label: span(value) }));
 
 /** Asks the connection logs who reached an address through an inbound's exit. */
-export default function SearchConnections(props: { item: Inbound; onClose(): void }) {
-  const { item } = props;
-  const [fields, set] = useFields({ to: "", at: "", within: "600" });
+export default function SearchConnections({ item, onClose }: { item: Inbound; onClose(): void }) {
+  const form = useLocalForm({ to: "", at: "", withinSeconds: 600 });
   const [found, setFound] = useState<ConnectionSearch>();
-  const action = useAction(
-    ({ to, at, within }: typeof fields) => {
-      setFound(undefined);
-      const query = {
-        to: to.trim(),
-        at: at ? `${at}:00Z` : undefined,
-        withinSeconds: Number(within),
-      };
-      return call(apiPath("nodes/{node}/connections", item.hops.at(-1) ?? item.node), { query });
-    },
-    (answer) => setFound(answer),
-  );
+  const action = useAction<object, ConnectionSearch>(() => {
+    setFound(undefined);
+    const { at } = form.values;
+    const query = { ...form.values, at: at ? `${at}:00Z` : undefined };
+    return call(apiPath("nodes/{node}/connections", item.hops.at(-1) ?? item.node), { query });
+  }, setFound);
   return (
     <FormDialog
       title="Who reached this address?"
       description={`Searches the logs of all inbounds that use ${item.hopNames.at(-1) ?? item.nodeName}.`}
       submit="Search"
+      form={form}
       action={action}
-      fields={["to", "at"]}
-      onSubmit={() => void action.run(fields)}
-      onClose={props.onClose}
+      onClose={onClose}
     >
-      <TextField
-        label="Destination"
-        placeholder="203.0.113.9:22"
-        value={fields.to}
-        onChange={set("to")}
-        error={fieldError(action.problem, "to")}
-      />
+      <form.Text name="to" label="Destination" placeholder="203.0.113.9:22" />
       <FieldRow>
-        <TextField
-          label="Time (UTC)"
-          hint="Empty means now."
-          type="datetime-local"
-          value={fields.at}
-          onChange={set("at")}
-          error={fieldError(action.problem, "at")}
-        />
-        <SelectField
-          label="Give or take"
-          value={fields.within}
-          choices={WITHIN}
-          onChange={set("within")}
-        />
+        <form.Text name="at" label="Time (UTC)" hint="Empty means now." type="datetime-local" />
+        <form.Select name="withinSeconds" label="Give or take" choices={WITHIN} />
       </FieldRow>
       {found === undefined ? null : <Found items={found.items} />}
       {found?.gaps.map((gap) => (

@@ -1,24 +1,24 @@
+import { useState } from "react";
 import { apiPath } from "~/api/paths";
-import type { ApiProblem } from "~/api/problem";
 import { useList } from "~/live/useList";
 import { Button } from "~/ui/Button";
 import { FieldRow, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
-import { fieldError } from "./useAction";
+import { useEnclosingForm } from "./useForm";
 
 /** A secret's name, and the variable or file that holds it in a container. */
-export interface SecretUse {
+interface SecretUse {
   target: string;
   secret: string;
 }
 
 /** Chooses the secrets of a container, one row for each. */
-export function SecretFields(props: {
-  uses: readonly SecretUse[];
-  onChange(uses: readonly SecretUse[]): void;
-  problem: ApiProblem | undefined;
-}) {
-  const { uses, onChange } = props;
+export function SecretFields() {
+  const form = useEnclosingForm<"UpdateInstanceRequest" | "UpdateClusterRequest">();
+  const before = form.initial.secrets;
+  const [uses, onChange] = useState<readonly SecretUse[]>(() =>
+    Object.entries(before).map(([target, secret]) => ({ target, secret: secret ?? "" })),
+  );
   const names = (useList(apiPath("secrets")).items ?? []).map(({ name }) => name);
   const choices = [
     { value: "", label: "None" },
@@ -28,6 +28,7 @@ export function SecretFields(props: {
     onChange(uses.map((each, at) => (at === index ? use : each)));
   return (
     <>
+      <form.Fixed name="secrets" value={secretsPatch(uses, before)} showsError={uses.length > 0} />
       {uses.map((use, index) => (
         // Rows are only appended: choosing "None" removes a secret.
         // oxlint-disable-next-line react/no-array-index-key
@@ -44,7 +45,7 @@ export function SecretFields(props: {
             mono
             value={use.target}
             onChange={(target) => replace(index, { ...use, target })}
-            error={index === uses.length - 1 ? fieldError(props.problem, "secrets") : undefined}
+            error={index === uses.length - 1 ? form.error("secrets") : undefined}
           />
         </FieldRow>
       ))}
@@ -60,16 +61,8 @@ export function SecretFields(props: {
   );
 }
 
-/** Returns the rows for the secrets that an instance or a cluster has. */
-export function usesOf(secrets: Record<string, string>): readonly SecretUse[] {
-  return Object.entries(secrets).map(([target, secret]) => ({ target, secret }));
-}
-
 /** Returns the request's field for what differs from `before`, or nothing. */
-export function secretsPatch(
-  uses: readonly SecretUse[],
-  before: Record<string, string> = {},
-): { secrets?: Record<string, string | null> } {
+function secretsPatch(uses: readonly SecretUse[], before: Record<string, string | null>) {
   const patch = new Map<string, string | null>(Object.keys(before).map((target) => [target, null]));
   for (const use of uses.filter(({ secret }) => secret !== "")) {
     const target = use.target.trim();
@@ -79,5 +72,7 @@ export function secretsPatch(
       patch.set(target, use.secret);
     }
   }
-  return patch.size === 0 ? {} : { secrets: Object.fromEntries(patch) };
+  return patch.size === 0 ? undefined : Object.fromEntries(patch);
 }
+
+/** Returns the request's field for what differs from `before`, or nothing. */

@@ -28,8 +28,6 @@ export default function SetClusterTime(props: { time: Time; onClose(): void }) {
       title="Set cluster time"
       submit="Set cluster time"
       action={action}
-      fields={[]}
-      onSubmit={() => void action.run(undefined)}
       onClose={onClose}
     >
       <p>

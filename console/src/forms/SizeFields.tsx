@@ -1,68 +1,45 @@
-import type { ApiProblem } from "~/api/problem";
-import { FieldRow, TextField } from "~/ui/Field";
+import { FieldRow } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
-import type { Size } from "./size";
-import { fieldError } from "./useAction";
+import { useElasticFields } from "./elastic";
+import { measureOf, scaleByOf } from "./size";
 
 const UNCOUNTED = "Its load balancer counts connections only.";
 
 /** Fields for an elastic cluster's size bounds and scaling metric. */
-export function SizeFields(props: {
-  fields: Size;
-  set(name: keyof Size): (value: string) => void;
-  problem: ApiProblem | undefined;
-  /** The cloud's id; empty for the cluster's own workers. */
-  cloud: string;
-}) {
-  const { fields, set, problem, cloud } = props;
-  const number = (name: "minSize" | "maxSize", label: string) => (
-    <TextField
-      label={label}
-      inputMode="numeric"
-      value={fields[name]}
-      onChange={set(name)}
-      error={fieldError(problem, name)}
-    />
-  );
+export function SizeFields() {
+  const { form, cloud } = useElasticFields();
+  const { measure, capacity } = measureOf(form.values.scaleBy);
+  const measures = [
+    { value: "cpu", label: "CPU" },
+    { value: "requests", label: "Requests", reason: cloud === "" ? undefined : UNCOUNTED },
+    { value: "connections", label: "Connections" },
+  ];
   return (
     <>
       <FieldRow>
         <SelectField
           label="Scaling metric"
-          value={fields.measure}
-          choices={cloud === "" ? ON_WORKERS : IN_CLOUD}
-          onChange={set("measure")}
-          error={fields.measure === "cpu" ? fieldError(problem, "scaleBy") : undefined}
+          value={measure}
+          choices={measures}
+          onChange={(next) => form.set("scaleBy", scaleByOf(next, capacity))}
         />
-        {fields.measure === "cpu" ? null : (
-          <TextField
+        {measure === "cpu" ? (
+          <form.Fixed name="scaleBy" value={measure} />
+        ) : (
+          <form.Text
+            name="scaleBy"
             label="Capacity per instance"
+            as={{ format: () => capacity, parse: (text) => scaleByOf(measure, text) }}
             inputMode="numeric"
-            placeholder={fields.measure === "requests" ? "100" : "500"}
-            suffix={fields.measure === "requests" ? "a second" : "at once"}
-            value={fields.capacity}
-            onChange={set("capacity")}
-            error={fieldError(problem, "scaleBy")}
+            placeholder={measure === "requests" ? "100" : "500"}
+            suffix={measure === "requests" ? "a second" : "at once"}
           />
         )}
       </FieldRow>
-
       <FieldRow>
-        {number("minSize", "Min")}
-        {number("maxSize", "Max")}
+        <form.Text name="minSize" label="Min" />
+        <form.Text name="maxSize" label="Max" />
       </FieldRow>
     </>
   );
 }
-
-const CONNECTIONS = { value: "connections", label: "Connections" };
-const ON_WORKERS = [
-  { value: "cpu", label: "CPU" },
-  { value: "requests", label: "Requests" },
-  CONNECTIONS,
-];
-const IN_CLOUD = [
-  { value: "cpu", label: "CPU" },
-  { value: "requests", label: "Requests", reason: UNCOUNTED },
-  CONNECTIONS,
-];

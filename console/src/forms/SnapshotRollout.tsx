@@ -6,13 +6,12 @@ import type { Cluster } from "~/api/types/cluster";
 import { useItem, useItems, useLive } from "~/live/hooks";
 import { StageList } from "~/pages/operations/StageList";
 import { hasEnded } from "~/pages/operations/words";
-import { TextField } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
-import { SelectField } from "~/ui/SelectField";
+import { byId } from "./choices";
 import { FormDialog } from "./FormDialog";
 import RolloutCluster from "./RolloutCluster";
-import { fieldError, useAction } from "./useAction";
-import { useFields } from "./useFields";
+import { useAction } from "./useAction";
+import { useForm } from "./useForm";
 
 /** Makes an image of one of a cluster's instances, then offers to roll that image out. */
 export default function SnapshotRollout(props: { item: Cluster; onClose(): void }) {
@@ -20,11 +19,15 @@ export default function SnapshotRollout(props: { item: Cluster; onClose(): void 
   const { instances = [], cloud = "" } = item.elastic ?? {};
   const sources = instances.filter(({ state, leaving }) => state === "Running" && !leaving);
   const images = useItems("images").items;
-  const [fields, set] = useFields({ instance: sources[0]?.id ?? "", name: imageName(item.name) });
+  const form = useForm(
+    "CreateSnapshotRequest",
+    { name: imageName(item.name) },
+    { instance: sources[0]?.id ?? "" },
+  );
   const [started, setStarted] = useState<{ operation: string; name: string }>();
   const { store } = useLive();
   const action = useAction(
-    sender("POST", apiPath("instances/{instance}/snapshots", fields.instance)),
+    sender("POST", apiPath("instances/{instance}/snapshots", form.values.instance)),
     (operation, { name }) => {
       store.put("operations", operation);
       setStarted({ operation: operation.id, name });
@@ -50,23 +53,13 @@ export default function SnapshotRollout(props: { item: Cluster; onClose(): void 
       description="First the instance's disk is copied into an image, which pauses it. Then you choose how to roll the image out."
       submit="Take snapshot"
       action={{ ...action, busy: action.busy || running }}
-      fields={["name"]}
-      reason={fields.instance === "" ? "No instance is running." : undefined}
-      onSubmit={() => void action.run({ name: fields.name.trim() })}
+      form={form}
+      reason={form.values.instance === "" ? "No instance is running." : undefined}
+
       onClose={onClose}
     >
-      <SelectField
-        label="Instance"
-        value={fields.instance}
-        choices={sources.map(({ id, name }) => ({ value: id, label: name }))}
-        onChange={set("instance")}
-      />
-      <TextField
-        label="Name of the image"
-        value={fields.name}
-        onChange={set("name")}
-        error={fieldError(action.problem, "name")}
-      />
+      <form.Select name="instance" label="Instance" choices={byId(sources)} />
+      <form.Text name="name" label="Name of the image" />
       {running ? <StageList stages={operation.status.stages} /> : null}
       {operation?.status.state === "Failed" ? (
         <Notice tone="bad" live>

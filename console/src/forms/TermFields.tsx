@@ -1,57 +1,66 @@
 import { useState } from "react";
-import type { ApiProblem } from "~/api/problem";
-import { TextField, FieldRow } from "~/ui/Field";
+import { useItems } from "~/live/hooks";
+import { FieldRow } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
-import { RESETS, type TermValues } from "./terms";
-import { fieldError } from "./useAction";
+import { byId } from "./choices";
+import { COUNT_OR_NONE } from "./codecs";
+import { RESETS } from "./terms";
+import { useEnclosingForm } from "./useForm";
+
+const OTHER = { value: "30d", label: "Another period" };
 
 /** The reset and the limits on devices, of a user or a plan. */
-export function TermFields(props: {
-  values: TermValues;
-  set: (name: keyof TermValues) => (value: string) => void;
-  problem: ApiProblem | undefined;
-}) {
-  const { values, set, problem } = props;
-  const [custom, setCustom] = useState(!RESETS.some((each) => each.value === values.reset));
+export function TermFields() {
+  const form = useEnclosingForm<"UpdateUserRequest" | "UpdatePlanRequest">();
+  const reset = form.values.reset || "never";
+  const [custom, setCustom] = useState(!RESETS.some((each) => each.value === reset));
+
+  function choose(value: string) {
+    setCustom(value === OTHER.value);
+    form.set("reset", value);
+  }
+
   return (
     <>
       <SelectField
         label="Reset usage"
-        value={custom ? "30d" : values.reset}
-        choices={[...RESETS, { value: "30d", label: "Another period" }]}
-        onChange={(value) => {
-          setCustom(value === "30d");
-          set("reset")(value);
-        }}
-        error={custom ? undefined : fieldError(problem, "reset")}
+        value={custom ? OTHER.value : reset}
+        choices={[...RESETS, OTHER]}
+        onChange={choose}
       />
       {custom ? (
-        <TextField
-          label="Period"
-          hint="Such as 30d, weekly:sunday or monthly:15."
-          value={values.reset}
-          onChange={set("reset")}
-          error={fieldError(problem, "reset")}
-        />
-      ) : null}
+        <form.Text name="reset" label="Period" hint="Such as 30d, weekly:sunday or monthly:15." />
+      ) : (
+        <form.Fixed name="reset" value={form.values.reset} />
+      )}
       <FieldRow>
-        <TextField
+        <form.Text
+          name="deviceLimit"
           label="Device limit"
-          inputMode="numeric"
+          as={COUNT_OR_NONE}
           placeholder="No limit"
-          value={values.deviceLimit}
-          onChange={set("deviceLimit")}
-          error={fieldError(problem, "deviceLimit")}
         />
-        <TextField
+        <form.Text
+          name="addressLimit"
           label="Addresses at once"
-          inputMode="numeric"
+          as={COUNT_OR_NONE}
           placeholder="No limit"
-          value={values.addressLimit}
-          onChange={set("addressLimit")}
-          error={fieldError(problem, "addressLimit")}
         />
       </FieldRow>
     </>
+  );
+}
+
+/** The routes that a user, or the users of a plan, may use. */
+export function RoutesField() {
+  const form = useEnclosingForm<"UpdateUserRequest" | "UpdatePlanRequest">();
+  const routes = byId(useItems("routes").items);
+  return (
+    <form.Checks
+      name="routes"
+      label="Routes"
+      all="All routes, later ones included"
+      choices={routes}
+    />
   );
 }

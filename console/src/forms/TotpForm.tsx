@@ -1,15 +1,16 @@
 import { useQuery } from "@tanstack/react-query";
-import { type FormEvent, type ReactNode, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { call, sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import { Button } from "~/ui/Button";
 import { CopyLine } from "~/ui/Copy";
-import { TextField } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { Skeleton } from "~/ui/Skeleton";
+import { FormFrame } from "./FormFrame";
 import { FormProblem } from "./FormProblem";
-import { fieldError, useAction, wrongPassword } from "./useAction";
+import { type Action, useAction, wrongPassword } from "./useAction";
+import { useForm } from "./useForm";
 
 interface Props {
   className: string | undefined;
@@ -42,11 +43,7 @@ export function TotpForm(props: Props) {
     );
   }
   if (offer.data === undefined) {
-    return offer.isError ? (
-      <FormProblem problem={asProblem(offer.error)} fields={[]} />
-    ) : (
-      <Skeleton rows={3} />
-    );
+    return offer.isError ? <FormProblem problem={asProblem(offer.error)} /> : <Skeleton rows={3} />;
   }
   const { key, qrSvg } = offer.data;
   return (
@@ -88,46 +85,39 @@ function CodeForm(
   props: Props & {
     submit: string;
     above?: ReactNode;
-    action: Pick<ReturnType<typeof useAction>, "busy" | "problem">;
+    action: Action<never>;
     onSubmit(proof: { password: string; code: string }): void;
   },
 ) {
-  const { problem, busy } = props.action;
-  const [password, setPassword] = useState("");
-  const [code, setCode] = useState("");
-
-  function submit(event: FormEvent) {
-    event.preventDefault();
-    props.onSubmit({ password, code });
-  }
-
-  return (
-    <form className={props.className} onSubmit={submit}>
-      {props.above}
-      <TextField
-        label="Code from the app"
-        autoComplete="one-time-code"
-        value={code}
-        onChange={setCode}
-        error={fieldError(problem, "code")}
-        required
-      />
-      <TextField
-        label="Your password"
-        type="password"
-        autoComplete="current-password"
-        value={password}
-        onChange={setPassword}
-        error={wrongPassword(problem)}
-        required
-      />
-      {wrongPassword(problem) === undefined ? (
-        <FormProblem problem={problem} fields={["code"]} />
-      ) : null}
-      <Button look="primary" type="submit" busy={busy} className={props.submitClassName}>
+  const { action } = props;
+  const form = useForm("RemoveTotpRequest");
+  const wrong = wrongPassword(action.problem);
+  const footer = (
+    <>
+      <Button look="primary" type="submit" busy={action.busy} className={props.submitClassName}>
         {props.submit}
       </Button>
       {props.children}
-    </form>
+    </>
+  );
+  return (
+    <FormFrame
+      className={props.className}
+      form={form}
+      action={action}
+      onSubmit={props.onSubmit}
+      shown={wrong !== undefined}
+      footer={footer}
+    >
+      {props.above}
+      <form.Text name="code" label="Code from the app" autoComplete="one-time-code" />
+      <form.Text
+        name="password"
+        label="Your password"
+        type="password"
+        autoComplete="current-password"
+        error={wrong}
+      />
+    </FormFrame>
   );
 }

@@ -8,7 +8,6 @@ import { FieldRow, TextField } from "~/ui/Field";
 import { More } from "~/ui/More";
 import { Notice } from "~/ui/Notice";
 import { useAction } from "./useAction";
-import { notANumber, useFields } from "./useFields";
 
 type Played = AnswerOf<"/v1/clusters/{name}/{id}:simulate", "POST">;
 
@@ -27,7 +26,8 @@ export function TryLoad(props: {
   settings: Omit<BodyOf<"/v1/clusters/{name}/{id}:simulate", "POST">, "load">;
 }) {
   const { cluster, measure, settings } = props;
-  const [load, set] = useFields({ first: "", later: "" });
+  const [first, setFirst] = useState("");
+  const [later, setLater] = useState("");
   const [played, show] = useState<Played>();
   const action = useAction(
     sender("POST", apiPath("/v1/clusters/{name}/{id}:simulate", "linked", cluster)),
@@ -37,27 +37,27 @@ export function TryLoad(props: {
   const body = {
     ...settings,
     load: [
-      { minute: 0, work: numberOf(load.first) },
-      { minute: 10, work: numberOf(load.later === "" ? load.first : load.later) },
+      { minute: 0, work: numberOf(first) },
+      { minute: 10, work: numberOf(later === "" ? first : later) },
     ],
   };
   return (
-    <More label="Try a load" wrong={false}>
+    <More label="Try a load">
       <FieldRow>
         <TextField
           label="At first"
           inputMode="decimal"
           suffix={unit}
-          value={load.first}
-          onChange={set("first")}
+          value={first}
+          onChange={setFirst}
         />
         <TextField
           label="After ten minutes"
           inputMode="decimal"
           placeholder="the same"
           suffix={unit}
-          value={load.later}
-          onChange={set("later")}
+          value={later}
+          onChange={setLater}
         />
       </FieldRow>
       <div>
@@ -87,7 +87,9 @@ function Course({ size, changes }: Played) {
 
 /** Text that is not a number is sent as it is, so that the API reports the error. */
 function numberOf(text: string): number {
-  return text.trim() === "" || Number.isNaN(Number(text)) ? notANumber(text) : Number(text);
+  return text.trim() === "" || Number.isNaN(Number(text))
+    ? (text as unknown as number)
+    : Number(text);
 }
 
 function clock(seconds: number): string {

@@ -3,8 +3,8 @@ import type { Cluster } from "~/api/types/cluster";
 import { RemoveDialog } from "./RemoveDialog";
 
 /** Unlinks a cluster, which keeps running. Its card is archived or removed. */
-export default function UnlinkCluster(props: { item: Cluster; forget: boolean; onClose(): void }) {
-  const { item, forget, onClose } = props;
+export default function UnlinkCluster(props: { item: Cluster; forget?: boolean; onClose(): void }) {
+  const { item, forget = false, onClose } = props;
 
   return (
     <RemoveDialog
@@ -19,4 +19,8 @@ export default function UnlinkCluster(props: { item: Cluster; forget: boolean; o
       onClose={onClose}
     />
   );
+}
+
+export function ForgetCluster(props: { item: Cluster; onClose(): void }) {
+  return <UnlinkCluster {...props} forget />;
 }

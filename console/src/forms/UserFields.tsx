@@ -1,102 +1,115 @@
-import { linked } from "~/api/paths";
-import type { ApiProblem } from "~/api/problem";
-import type { Route } from "~/api/types/vpn";
+import { apiPath, linked } from "~/api/paths";
 import { useSession } from "~/app/session";
-import { FieldRow, TextArea, TextField } from "~/ui/Field";
-import { CheckList } from "~/ui/CheckList";
-import { PlanField, UserTerms, OwnerField } from "./PlanFields";
-import { fieldError } from "./useAction";
+import { useList } from "~/live/useList";
+import { useTimeZone } from "~/live/useTimeZone";
+import { FieldRow } from "~/ui/Field";
+import { More } from "~/ui/More";
+import { GIGABYTE } from "~/util/bytes";
+import { toDateField } from "~/util/time";
+import { byId } from "./choices";
+import { DATA_LIMIT, DAYS, DAY_SECONDS, TRIMMED, endOfDay } from "./codecs";
 import { QuickPicks } from "./QuickPicks";
-import { type UserValues, dateIn } from "./user";
+import { RoutesField, TermFields } from "./TermFields";
+import { planSummary } from "./terms";
+import { useEnclosingForm } from "./useForm";
 
-interface Props {
-  values: UserValues;
-  set: <K extends keyof UserValues>(name: K) => (value: UserValues[K]) => void;
-  routes: readonly Route[];
-  problem: ApiProblem | undefined;
-  limitError: string | undefined;
-  /** Hides the settings that a newly chosen plan supplies. */
-  fromPlan: boolean;
+const LIMITS = [50, 100, 500].map((count) => ({ label: `${count} GB`, value: count * GIGABYTE }));
+
+/** The end of the day that is `days` from now. */
+export function expiryIn(days: number, zone: string): string {
+  const at = new Date(Date.now() + days * DAY_SECONDS * 1000).toISOString();
+  return endOfDay(zone).parse(toDateField(at, zone));
 }
 
-export function UserFields(props: Props) {
-  const { values, set, problem } = props;
+export function UserFields() {
+  const form = useEnclosingForm<"UpdateUserRequest">();
   const { session } = useSession();
+  const plans = useList(apiPath("plans")).items ?? [];
+  const plan = plans.find(({ id }) => id === form.values.plan);
+  // A newly chosen plan supplies the user's settings.
+  const fromPlan = form.values.plan !== "" && form.values.plan !== form.initial.plan;
   return (
     <>
-      <TextField
-        label="Name"
-        placeholder="alice"
-        autoCapitalize="none"
-        value={values.name}
-        onChange={set("name")}
-        error={fieldError(problem, "name")}
-      />
-      <PlanField {...props} />
-      {props.fromPlan ? null : <OwnSettings {...props} />}
-      {session.role === "admin" && linked === undefined ? <OwnerField {...props} /> : null}
-      <TextArea
-        label="Note"
-        optional
-        rows={2}
-        value={values.note}
-        onChange={set("note")}
-        error={fieldError(problem, "note")}
-      />
+      <form.Text name="name" label="Name" placeholder="alice" autoCapitalize="none" />
+      {plans.length === 0 ? null : (
+        <form.Select
+          name="plan"
+          label="Plan"
+          hint={plan && planSummary(plan)}
+          none="None"
+          choices={byId(plans)}
+        />
+      )}
+      {fromPlan ? null : <OwnSettings />}
+      {session.role === "admin" && linked === undefined ? <OwnerField /> : null}
+      <form.Area name="note" label="Note" as={TRIMMED} optional rows={2} />
     </>
   );
 }
 
-function OwnSettings(props: Props) {
-  const { values, set, routes, problem, limitError } = props;
+/** Chooses a user's reseller, if the cluster has any. Only the role admin may list them. */
+function OwnerField() {
+  const form = useEnclosingForm<"UpdateUserRequest">();
+  const owners = (useList(apiPath("/v1/admins")).items ?? []).filter(
+    (admin) => admin.role === "reseller" || admin.id === form.values.owner,
+  );
+  return owners.length === 0 ? null : (
+    <form.Select name="owner" label="Reseller" none="None" choices={byId(owners)} />
+  );
+}
+
+function OwnSettings() {
+  const form = useEnclosingForm<"UpdateUserRequest">();
+  const zone = useTimeZone();
+  const expiries = [
+    { label: "30 days", value: expiryIn(30, zone) },
+    { label: "90 days", value: expiryIn(90, zone) },
+    { label: "1 year", value: expiryIn(365, zone) },
+    { label: "Never", value: "" },
+  ];
   return (
     <>
       <FieldRow>
         <div>
-          <TextField
+          <form.Text
+            name="dataLimitBytes"
             label="Data limit"
+            as={DATA_LIMIT}
             placeholder="No limit"
-            value={values.limit}
-            onChange={set("limit")}
-            error={limitError ?? fieldError(problem, "dataLimitBytes")}
           />
           <QuickPicks
             label="Data limit"
-            picks={["50 GB", "100 GB", "500 GB"].map((v) => ({ label: v, value: v }))}
-            none="None"
-            onPick={set("limit")}
+            picks={[...LIMITS, { label: "None", value: 0 }]}
+            onPick={(limit) => form.set("dataLimitBytes", limit)}
           />
         </div>
         <div>
-          <TextField
+          <form.Text
+            name="expiresAt"
             label="Last day"
+            as={endOfDay(zone)}
             type="date"
-            hint={`Until 23:59 (${values.zone}).`}
-            value={values.lastDay}
-            onChange={set("lastDay")}
-            error={fieldError(problem, "expiresAt")}
+            hint={`Until 23:59 (${zone}).`}
           />
           <QuickPicks
             label="Last day"
-            picks={[
-              { label: "30 days", value: dateIn(30, values.zone) },
-              { label: "90 days", value: dateIn(90, values.zone) },
-              { label: "1 year", value: dateIn(365, values.zone) },
-            ]}
-            none="Never"
-            onPick={set("lastDay")}
+            picks={expiries}
+            onPick={(at) => form.set("expiresAt", at)}
           />
         </div>
       </FieldRow>
-      <CheckList
-        label="Routes"
-        all="All routes, later ones included"
-        items={routes.map((r) => ({ value: r.id, label: r.name }))}
-        chosen={values.routes}
-        onChange={set("routes")}
-        error={fieldError(problem, "routes")}
-      />
-      <UserTerms {...props} />
+      <RoutesField />
+      <More label="Reset, hold and devices">
+        <TermFields />
+        <form.Text
+          name="holdSeconds"
+          label="Days from first use"
+          as={DAYS}
+          optional
+          hint="Keeps the user on hold until they connect, and sets their expiry then."
+          onChange={() => form.set("expiresAt", "")}
+        />
+      </More>
     </>
   );
 }

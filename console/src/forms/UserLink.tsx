@@ -14,7 +14,7 @@ import { Skeleton } from "~/ui/Skeleton";
 import { LinkWarning } from "./LinkWarning";
 import styles from "./UserLink.module.css";
 
-/** Shows a user's subscription or single link as text and as a QR code. */
+/** Shows a user's subscription URL or share link as text and as a QR code. */
 export default function UserLink(props: { item: User; onClose(): void }) {
   const { item } = props;
   const [of, setOf] = useState<"subscription" | "link">("subscription");
@@ -29,7 +29,7 @@ export default function UserLink(props: { item: User; onClose(): void }) {
   const text = of === "subscription" ? data?.subscriptionUrl : single?.link;
   return (
     <Dialog
-      title={`Links of ${item.name}`}
+      title={`Subscription of ${item.name}`}
       description="Whoever has one of these can use the VPN as this user."
       place="side"
       onClose={props.onClose}
@@ -42,11 +42,11 @@ export default function UserLink(props: { item: User; onClose(): void }) {
             </Notice>
           )}
           <Segments<"subscription" | "link">
-            label="Which link"
+            label="What to show"
             value={of}
             choices={[
               { value: "subscription", label: "Subscription" },
-              { value: "link", label: "Single links" },
+              { value: "link", label: "Share links" },
             ]}
             onChange={setOf}
           />
@@ -66,20 +66,20 @@ export default function UserLink(props: { item: User; onClose(): void }) {
           )}
           {data !== undefined && of === "subscription" ? (
             <div>
-              <CopyLine name="Copy subscription link" text={data.subscriptionUrl} wrap />
+              <CopyLine name="Copy subscription URL" text={data.subscriptionUrl} wrap />
               <p className={styles["hint"]}>
-                One link for all servers. The app refreshes it automatically.
+                One URL for all servers. The app refreshes it automatically.
               </p>
             </div>
           ) : null}
-          {data !== undefined && of === "link" ? <SingleLinks links={data.links} /> : null}
+          {data !== undefined && of === "link" ? <ShareLinks links={data.links} /> : null}
         </FieldStack>
       </DialogBody>
     </Dialog>
   );
 }
 
-function SingleLinks(props: { links: Link["links"] }) {
+function ShareLinks(props: { links: Link["links"] }) {
   if (props.links.length === 0) {
     return <Notice tone="warn">No route of this user has a live inbound.</Notice>;
   }
@@ -88,11 +88,11 @@ function SingleLinks(props: { links: Link["links"] }) {
       {props.links.map((link) => (
         <li key={link.link}>
           <h3 className={styles["name"]}>{link.name}</h3>
-          <CopyLine name={`Copy link of ${link.name}`} text={link.link} />
+          <CopyLine name={`Copy share link of ${link.name}`} text={link.link} />
         </li>
       ))}
       <li className={styles["hint"]}>
-        Single-server links do not update. The QR code shows the first link.
+        A share link is for one server and does not update. The QR code shows the first one.
       </li>
     </ul>
   );

@@ -1,5 +1,6 @@
 import type { Node } from "~/api/types/cluster";
 import type { Inbound } from "~/api/types/vpn";
+import type { Choice } from "~/ui/Select";
 
 /** A port for a new inbound on that node: 443 while it is free there, then 8446 and up. */
 export function freePort(inbounds: readonly Inbound[], node: string): number {
@@ -32,3 +33,8 @@ export function parsePort(text: string): number | undefined {
 }
 
 export const PORT_ERROR = "A number from 1 to 65535.";
+
+/** A node as a select option, which is disabled if the node cannot host an inbound. */
+export function nodeChoice(node: Node): Choice<string> {
+  return { value: node.id, label: node.name, hint: node.zone, reason: nodeReason(node) };
+}

@@ -3,15 +3,15 @@ export interface ServerLogin {
   host: string;
   port: number;
   user: string;
-  password?: string;
-  privateKey?: string;
+  password?: string | null;
+  privateKey?: string | null;
   hostKey?: string;
 }
 
 /** Rebuilds an operation's SSH login with a newly entered secret, since secrets are not stored. */
 export function loginAgain(
   parameters: Readonly<Record<string, string>>,
-  secret: { password: string } | { privateKey: string },
+  secret: { password?: string | null; privateKey?: string | null },
 ): ServerLogin {
   const hostKey = parameters["hostKey"];
   return {

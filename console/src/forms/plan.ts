@@ -1,6 +1,6 @@
 import type { Plan } from "~/api/types/shared";
 
 /** Whether the user may force the removal: only if it merely lowers fault tolerance. */
-export function maySetAside(plan: Plan | undefined): boolean {
+export function mayForce(plan: Plan | undefined): boolean {
   return plan?.refusal?.code === "less_tolerant";
 }

@@ -1,17 +1,7 @@
 import type { UserPlan } from "~/api/schema";
 import { bytes } from "~/util/bytes";
 import { plural, sentence } from "~/util/words";
-import { notANumber } from "./useFields";
-
-/** The fields that users and plans share, as typed; empty for none. */
-export interface TermValues {
-  reset: string;
-  deviceLimit: string;
-  addressLimit: string;
-}
-
-export const TERM_FIELDS = ["reset", "deviceLimit", "addressLimit"];
-export const DAY_SECONDS = 86_400;
+import { DAY_SECONDS } from "./codecs";
 
 export const RESETS = [
   { value: "never", label: "Never" },
@@ -26,33 +16,6 @@ export function resetLabel(reset = "never"): string {
     RESETS.find((each) => each.value === reset)?.label ??
     sentence(reset.replace(/^(\d+)d$/, "every $1 days").replace(":", ": "))
   );
-}
-
-export function termsOf(item?: Pick<UserPlan, keyof TermValues>): TermValues {
-  return {
-    reset: item?.reset ?? "never",
-    deviceLimit: numberText(item?.deviceLimit),
-    addressLimit: numberText(item?.addressLimit),
-  };
-}
-
-/** Converts the shared fields for the API, and keeps the others. */
-export function termsBody<V extends Partial<TermValues>>(values: V) {
-  const { deviceLimit, addressLimit, ...rest } = values;
-  return {
-    ...rest,
-    ...(deviceLimit !== undefined && { deviceLimit: numberOf(deviceLimit) }),
-    ...(addressLimit !== undefined && { addressLimit: numberOf(addressLimit) }),
-  };
-}
-
-/** Reads a number of units; 0 for empty text. */
-export function numberOf(text: string, unit = 1): number {
-  return Number.isFinite(Number(text)) ? Math.round(Number(text) * unit) : notANumber(text);
-}
-
-export function numberText(value: number | undefined, unit = 1): string {
-  return value ? String(value / unit) : "";
 }
 
 export function planSummary(plan: UserPlan): string {

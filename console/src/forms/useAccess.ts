@@ -1,6 +1,7 @@
 import { apiPath } from "~/api/paths";
 import { useList } from "~/live/useList";
-import { named, useCloudOffer } from "./useOffer";
+import { named } from "./choices";
+import { useCloudOffer } from "./useOffer";
 
 /** The networks and keypairs to choose from: the cluster's own, or those of a cloud. */
 export function useAccess(cloud: string) {

@@ -10,6 +10,8 @@ export interface Action<I> {
   busy: boolean;
   problem: ApiProblem | undefined;
   clear(): void;
+  /** For edits: sends the same fields although somebody else has changed the resource. */
+  overwrite?(): void;
 }
 
 /**

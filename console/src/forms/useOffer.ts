@@ -5,6 +5,7 @@ import type { Flavor } from "~/api/types/instance";
 import { useItems } from "~/live/hooks";
 import type { Choice } from "~/ui/Select";
 import { binary } from "~/util/bytes";
+import { named } from "./choices";
 
 export interface Offer {
   images: Choice<string>[];
@@ -47,11 +48,6 @@ export function useCloudOffer(cloud: string) {
     enabled: cloud !== "",
     staleTime: 60_000,
   });
-}
-
-/** Select options whose value and label are the item's name. */
-export function named(items: readonly { name: string }[] | undefined): Choice<string>[] {
-  return (items ?? []).map(({ name }) => ({ value: name, label: name }));
 }
 
 function sizeOf(flavor: Flavor): string {

@@ -7,14 +7,14 @@ import { type Action, useAction } from "./useAction";
 /** Starts an operation and shows its progress. `onStarted` closes a form that is not in the URL. */
 export function useOperation<I>(
   send: (input: I, requestId: string) => Promise<Operation>,
-  onStarted?: () => void,
+  onStarted?: (operation: Operation) => void,
 ): Action<I> {
   const { store } = useLive();
   const { show } = useDialog();
   const done = useCallback(
     (operation: Operation) => {
       store.put("operations", operation);
-      onStarted?.();
+      onStarted?.(operation);
       show("operation", operation.id);
     },
     [store, show, onStarted],

@@ -2,25 +2,10 @@ import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } fro
 import { observe } from "~/api/client";
 import { apiPath, urlOf } from "~/api/paths";
 import { type Live, LiveContext } from "./hooks";
-import { type KindName, LiveStore } from "./store";
+import { KIND_NAMES, type KindName, LiveStore } from "./store";
 import { type Stream, type StreamState, openStream } from "./stream";
 
-const GROUP: readonly KindName[] = [
-  "clusters",
-  "nodes",
-  "join-strings",
-  "inbounds",
-  "routes",
-  "split-lists",
-  "images",
-  "flavors",
-  "instances",
-  "domains",
-  "volumes",
-  "pools",
-  "operations",
-  "events",
-];
+const GROUP = KIND_NAMES.filter((kind) => kind !== "users");
 
 /** Opens the event stream that all pages share. Users have a separate stream. */
 export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }) {

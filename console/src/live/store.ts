@@ -28,7 +28,7 @@ export interface Kinds {
 export type KindName = keyof Kinds;
 type AnyChange = Change<{ id: string }>;
 
-const NAMES: readonly KindName[] = [
+export const KIND_NAMES: readonly KindName[] = [
   "clusters",
   "nodes",
   "join-strings",
@@ -97,7 +97,7 @@ export class LiveStore {
       return false;
     }
     if (verb === "synced") {
-      const named = NAMES.filter((name) => second !== undefined && name === first);
+      const named = KIND_NAMES.filter((name) => second !== undefined && name === first);
       (named.length > 0 ? named : kinds).forEach((kind) => this.add(kind, { kind: "synced" }));
       return true;
     }
@@ -157,5 +157,5 @@ export class LiveStore {
 }
 
 function isKind(name: string): name is KindName {
-  return (NAMES as readonly string[]).includes(name);
+  return (KIND_NAMES as readonly string[]).includes(name);
 }

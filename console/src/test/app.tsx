@@ -107,11 +107,17 @@ export function dialogOf(page: Page): Locator {
   return page.locator("[role=dialog][data-open]");
 }
 
-/** The table row that has a button of that name. */
+/** The table row that has a link of that name. */
 export function row(page: Page, name: string): Locator {
   const rows = page.locator("tr").filter({ hasText: name });
-  const button = rows.getByRole("button", { name, exact: true });
-  return new Locator(`row ${name}`, () => button.all().flatMap((each) => each.closest("tr") ?? []));
+  const link = rows.getByRole("link", { name, exact: true });
+  return new Locator(`row ${name}`, () => link.all().flatMap((each) => each.closest("tr") ?? []));
+}
+
+/** Opens the form that edits a resource, from the menu in its row. */
+export async function edit(page: Page, name: string): Promise<void> {
+  await page.getByRole("button", { name: `Actions for ${name}`, exact: true }).click();
+  await page.getByRole("menuitem", { name: "Edit…" }).click();
 }
 
 export async function choose(page: Page, label: string, option: string): Promise<void> {

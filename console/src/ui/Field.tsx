@@ -115,3 +115,6 @@ export function FieldRow(props: { children: ReactNode }) {
 export function FieldStack(props: { children: ReactNode }) {
   return <div className={styles["stack"]}>{props.children}</div>;
 }
+
+/** The class of `FieldStack`, for another element than a `div`. */
+export const fieldStack = styles["stack"];

@@ -1,22 +1,18 @@
 import { ChevronRight } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { FieldStack } from "./Field";
 import styles from "./More.module.css";
 
-/** A collapsed section for rarely needed fields. */
-export function More(props: {
-  label: string;
-  /** Whether a field inside has an error, which opens the section. */
-  wrong: boolean;
-  children: ReactNode;
-}) {
-  const [open, setOpen] = useState(false);
+/** A collapsed section for rarely needed fields. It opens when one of them has an error. */
+export function More(props: { label: string; children: ReactNode }) {
+  const details = useRef<HTMLDetailsElement>(null);
+  useLayoutEffect(() => {
+    if (details.current?.querySelector('[role="alert"]')) {
+      details.current.open = true;
+    }
+  });
   return (
-    <details
-      className={styles["more"]}
-      open={open || props.wrong}
-      onToggle={(event) => setOpen(event.currentTarget.open)}
-    >
+    <details ref={details} className={styles["more"]}>
       <summary className={styles["label"]}>
         <ChevronRight size={14} aria-hidden />
         {props.label}

@@ -17,7 +17,7 @@ test("the keyboard finds a node by its address, a user and a setting", async ({ 
 
   await search(page, "chen.w");
   await page.keyboard.press("Enter");
-  await expect(row(page, "chen.wei")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "chen.wei" })).toBeVisible();
 
   await search(page, "tokens");
   await page.keyboard.press("Enter");

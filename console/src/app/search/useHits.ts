@@ -1,23 +1,15 @@
 import { keepPreviousData, useQueries, useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { call } from "~/api/client";
-import { apiPath, linked, pagesOf } from "~/api/paths";
+import { SELF, apiPath, linked, pagesOf } from "~/api/paths";
 import { useItems } from "~/live/hooks";
+import { SECTIONS } from "~/products";
 import { useSettled } from "~/util/useSettled";
 import { CLUSTER, FLEET, SALES, SETTINGS, SETTINGS_TABS } from "../nav";
 import { useSession } from "../session";
 import { type Hit, MOST_OF_A_KIND, bestOf } from "./hits";
 
-const SELF = "/clusters/self";
 const SETTLED_MILLIS = 150;
-
-/** Small lists without an event stream. They are read once, when the search opens. */
-const LISTS = [
-  { kind: "Plan", path: "plans", page: "plans" },
-  { kind: "Network", path: "networks", page: "networks" },
-  { kind: "Secret", path: "secrets", page: "secrets" },
-  { kind: "Keypair", path: "keypairs", page: "secrets" },
-] as const;
 
 /**
  * What matches the query, or the pages while it is empty. Everything comes from the API with the
@@ -29,16 +21,16 @@ export function useHits(query: string): { hits: Hit[]; busy: boolean; failed: bo
   const streamed = useStreamedHits();
   const users = useUserHits(text);
   const lists = useQueries({
-    queries: LISTS.filter(({ path }) => !reseller || path === "plans").map(
-      ({ kind, path, page }) => ({
+    queries: SECTIONS.filter((section) => !reseller || section.reseller)
+      .flatMap(({ to, search }) => (search ? [{ to, ...search }] : []))
+      .map(({ to, kind, path }) => ({
         queryKey: ["search", path],
         queryFn: async ({ signal }: { signal: AbortSignal }): Promise<Hit[]> => {
           const { items } = await call(apiPath(path), { signal });
-          return items.map(({ id, name }) => ({ kind, id, name, to: `${SELF}/${page}` }));
+          return items.map(({ id, name }) => ({ kind, id, name, to: `${to}/${id}` }));
         },
         gcTime: 0,
-      }),
-    ),
+      })),
   });
   const pages = pageHits(reseller);
   if (text === "") {
@@ -88,7 +80,7 @@ function useUserHits(text: string) {
     kind: "User",
     id,
     name,
-    to: page(name),
+    to: `${SELF}/users/${id}`,
   }));
   const more = { kind: "Page", id: "more", name: `All users with “${text}”`, to: page(text) };
   // The last answer may be for an earlier text.
@@ -140,8 +132,8 @@ function useStreamedHits(): Hit[] {
               : `${SELF}/instances/${d.instance}`,
         }),
       ),
-      ...hitsOf("Image", images, () => ({ to: `${SELF}/images` })),
-      ...hitsOf("Flavor", flavors, () => ({ to: `${SELF}/flavors` })),
+      ...hitsOf("Image", images, (i) => ({ to: `${SELF}/images/${i.id}` })),
+      ...hitsOf("Flavor", flavors, (f) => ({ to: `${SELF}/flavors/${f.id}` })),
     ],
     [clusters, nodes, inbounds, routes, instances, volumes, domains, images, flavors],
   );

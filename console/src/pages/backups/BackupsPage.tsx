@@ -1,9 +1,11 @@
 import { Archive, Plus } from "lucide-react";
 import { useState } from "react";
 import { Link } from "react-router";
-import { apiPath } from "~/api/paths";
+import { SELF, apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
+import type { Repository } from "~/api/types/instance";
 import { useWriteReason } from "~/app/useWriteReason";
+import { itemPage } from "~/kinds/kindPages";
 import { Button } from "~/ui/Button";
 import { Empty } from "~/ui/Empty";
 import { Notice } from "~/ui/Notice";
@@ -43,4 +45,25 @@ export default function BackupsPage() {
       {adding ? <AddRepository onClose={() => setAdding(false)} onDone={again} /> : null}
     </Page>
   );
+}
+
+export const Item = itemPage<Repository>({
+  noun: "Backup repository",
+  path: `${SELF}/backups`,
+  scope: "other",
+  useList: useRepositories,
+  columns: [
+    { name: "Place", of: ({ to }) => <code>{to}</code> },
+    { name: "Worker", of: ({ nodeName }) => nodeName || "All workers" },
+  ],
+  actions: [],
+  Details: Contents,
+});
+
+function useRepositories() {
+  return useBackupList(apiPath("backup-repositories"));
+}
+
+function Contents({ item }: { item: Repository }) {
+  return <RepositoryCard repository={item} onChange={useRepositories().again} />;
 }

@@ -1,7 +1,8 @@
 import { ArchiveRestore, Trash2 } from "lucide-react";
 import { useEffect, useState } from "react";
+import { Link } from "react-router";
 import { sender } from "~/api/client";
-import { apiPath } from "~/api/paths";
+import { SELF, apiPath } from "~/api/paths";
 import type { InstanceBackup, Repository } from "~/api/types/instance";
 import type { Operation } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -45,7 +46,7 @@ export function RepositoryCard(props: Props) {
   return (
     <Card aria-label={name}>
       <CardHead
-        title={name}
+        title={<Link to={`${SELF}/backups/${props.repository.id}`}>{name}</Link>}
         text={
           <>
             <code>{to}</code>
@@ -199,8 +200,6 @@ function Delete(props: { repository: string; backup: InstanceBackup; onClose(): 
       title={`Delete backup ${backup.id}`}
       submit="Delete backup"
       action={action}
-      fields={[]}
-      onSubmit={() => void action.run(undefined)}
       onClose={onClose}
     >
       <p>
@@ -221,8 +220,6 @@ function Remove(props: Props & { onClose(): void }) {
       title={`Remove ${name}`}
       submit="Remove repository"
       action={action}
-      fields={[]}
-      onSubmit={() => void action.run(undefined)}
       onClose={props.onClose}
     >
       <p>Its backups stay where they are. You need the passphrase to add it again.</p>

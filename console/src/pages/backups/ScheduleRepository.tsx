@@ -2,29 +2,10 @@ import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { Repository } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError, useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
 import { useItems } from "~/live/hooks";
-import { CheckList } from "~/ui/CheckList";
-import { FieldRow, TextField } from "~/ui/Field";
-
-const NUMBERS = {
-  everyHours: "Hours between backups",
-  verifyEveryHours: "Hours between verifications",
-  keepLast: "Keep the newest",
-  keepHourly: "Keep hourly",
-  keepDaily: "Keep daily",
-  keepWeekly: "Keep weekly",
-  keepMonthly: "Keep monthly",
-} as const;
-
-type Name = keyof typeof NUMBERS;
-
-const NAMES = Object.keys(NUMBERS) as Name[];
-
-function byName<T>(valueOf: (key: Name) => T): Record<Name, T> {
-  return Object.fromEntries(NAMES.map((key) => [key, valueOf(key)])) as Record<Name, T>;
-}
+import { FieldRow } from "~/ui/Field";
 
 export function ScheduleRepository(props: {
   repository: Repository;
@@ -32,10 +13,7 @@ export function ScheduleRepository(props: {
   onClose(): void;
 }) {
   const { name, schedule } = props.repository;
-  const [fields, set] = useFields({
-    ...byName((key) => String(schedule[key])),
-    instances: schedule.instances as readonly string[],
-  });
+  const form = useForm("ScheduleRepositoryRequest", schedule);
   const standalone = useItems("instances").items.filter(({ cluster }) => cluster === "");
   const names = new Set([...standalone.map((each) => each.name), ...schedule.instances]);
   const action = useAction(
@@ -45,50 +23,33 @@ export function ScheduleRepository(props: {
       props.onClose();
     },
   );
-  const number = (key: Name) => (
-    <TextField
-      label={NUMBERS[key]}
-      inputMode="numeric"
-      value={fields[key]}
-      onChange={set(key)}
-      error={fieldError(action.problem, key)}
-    />
-  );
   return (
     <FormDialog
       title={`Schedule of ${name}`}
       description="0 hours means on demand only. A verification reads all data. A backup stays if any rule keeps it."
       submit="Save"
+      form={form}
       action={action}
-      fields={NAMES}
-      reason={NAMES.every((key) => /^\d+$/.test(fields[key])) ? undefined : "Enter whole numbers."}
-      onSubmit={() =>
-        void action.run({
-          ...byName((key) => Number(fields[key])),
-          instances: fields.instances,
-        })
-      }
       onClose={props.onClose}
     >
       <FieldRow>
-        {number("everyHours")}
-        {number("verifyEveryHours")}
+        <form.Text name="everyHours" label="Hours between backups" />
+        <form.Text name="verifyEveryHours" label="Hours between verifications" />
       </FieldRow>
-      {number("keepLast")}
+      <form.Text name="keepLast" label="Keep the newest" />
       <FieldRow>
-        {number("keepHourly")}
-        {number("keepDaily")}
+        <form.Text name="keepHourly" label="Keep hourly" />
+        <form.Text name="keepDaily" label="Keep daily" />
       </FieldRow>
       <FieldRow>
-        {number("keepWeekly")}
-        {number("keepMonthly")}
+        <form.Text name="keepWeekly" label="Keep weekly" />
+        <form.Text name="keepMonthly" label="Keep monthly" />
       </FieldRow>
-      <CheckList
+      <form.Checks
+        name="instances"
         label="Instances"
         all="All, including new ones"
-        items={[...names].map((value) => ({ value, label: value }))}
-        chosen={fields.instances}
-        onChange={set("instances")}
+        choices={[...names].map((value) => ({ value, label: value }))}
       />
     </FormDialog>
   );

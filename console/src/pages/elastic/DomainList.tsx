@@ -1,24 +1,55 @@
-import { Globe, Pencil, Plus, Trash2 } from "lucide-react";
-import { useState } from "react";
-import { call } from "~/api/client";
-import { apiPath } from "~/api/paths";
+import { Globe, Plus } from "lucide-react";
+import { Link } from "react-router";
+import { sender } from "~/api/client";
+import { SELF, apiPath } from "~/api/paths";
 import type { Domain } from "~/api/types/cluster";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { EditDomain } from "~/forms/EditDomain";
 import { FormDialog } from "~/forms/FormDialog";
 import { useAction } from "~/forms/useAction";
-import { useItems } from "~/live/hooks";
+import { type Kind, editAction, removeAction } from "~/kinds/kind";
+import { KindTable } from "~/kinds/KindList";
+import { itemPage } from "~/kinds/kindPages";
+import { useItem, useItems } from "~/live/hooks";
+import { useStreamed } from "~/live/useList";
 import { Button } from "~/ui/Button";
 import { Empty } from "~/ui/Empty";
-import { IconButton } from "~/ui/IconButton";
 import { Skeleton } from "~/ui/Skeleton";
-import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
 import { showToast } from "~/ui/toasts";
 import { DomainStatus } from "./DomainStatus";
 import styles from "./Elastic.module.css";
 
 const PASSED_THROUGH = "TLS is passed through, so the application has the certificate.";
+
+const DOMAINS: Kind<Domain> = {
+  noun: "Domain",
+  path: `${SELF}/domains`,
+  home: "/",
+  scope: "guests",
+  useList: () => useStreamed("domains"),
+  columns: [
+    { name: "State", of: (domain) => <DomainStatus domain={domain} />, width: "grow" },
+    {
+      name: "Certificate",
+      of: (domain) => (domain.passthrough ? "The application's" : certificateOf(domain)),
+    },
+    {
+      name: "Plain HTTP",
+      of: (domain) => (domain.allowHttp || !domain.serves ? "Allowed" : "Redirected"),
+    },
+  ],
+  facts: [{ name: "Served by", of: (domain) => <Owner domain={domain} /> }],
+  actions: [
+    {
+      ...editAction(EditDomain),
+      reason: (domain) => (domain.passthrough ? PASSED_THROUGH : undefined),
+    },
+    removeAction(RemoveDomain),
+  ],
+};
+
+export const Item = itemPage(DOMAINS);
 
 /** Lists the domains of an elastic cluster or a single instance, and their certificates. */
 export function DomainList(props: {
@@ -32,8 +63,7 @@ export function DomainList(props: {
   const domains = items.filter(({ cluster, instance }) => cluster === id || instance === id);
   const { show } = useDialog();
   const reason = useWriteReason("guests");
-  const [editing, setEditing] = useState<Domain>();
-  const [removing, setRemoving] = useState<Domain>();
+
   const add = (
     <Button
       look="primary"
@@ -70,73 +100,34 @@ export function DomainList(props: {
   return (
     <>
       {bar}
-      <TableFrame label="Domains">
-        <Head
-          columns={[
-            "Name",
-            "State",
-            "Certificate",
-            "Plain HTTP",
-            { name: "Actions", hidden: true },
-          ]}
-        />
-        <tbody>
-          {domains.map((domain) => (
-            <tr key={domain.id}>
-              <td className={t["name"]}>
-                <span className={styles["long"]}>{domain.name}</span>
-              </td>
-              <td data-label="State" className={t["grow"]}>
-                <DomainStatus domain={domain} />
-              </td>
-              <td data-label="Certificate">
-                {domain.passthrough ? "The application's" : certificateOf(domain)}
-              </td>
-              <td data-label="Plain HTTP">
-                {domain.allowHttp || !domain.serves ? "Allowed" : "Redirected"}
-              </td>
-              <td className={t["actions"]}>
-                <IconButton
-                  name={`Edit ${domain.name}`}
-                  icon={<Pencil size={15} />}
-                  reason={reason ?? (domain.passthrough ? PASSED_THROUGH : undefined)}
-                  onClick={() => setEditing(domain)}
-                />
-                <IconButton
-                  name={`Remove ${domain.name}`}
-                  icon={<Trash2 size={15} />}
-                  reason={reason}
-                  onClick={() => setRemoving(domain)}
-                />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </TableFrame>
-      {editing ? <EditDomain domain={editing} onClose={() => setEditing(undefined)} /> : null}
-      {removing ? <RemoveDomain domain={removing} onClose={() => setRemoving(undefined)} /> : null}
+      <KindTable kind={DOMAINS} label="Domains" items={domains} />
     </>
   );
 }
 
 const certificateOf = (domain: Domain) => (domain.acme ? "Automatic (ACME)" : "Your own");
 
-function RemoveDomain({ domain, onClose }: { domain: Domain; onClose(): void }) {
+function Owner({ domain }: { domain: Domain }) {
+  const cluster = useItem("clusters", domain.cluster);
+  const instance = useItem("instances", domain.instance);
+  const to = instance
+    ? `${SELF}/instances/${instance.id}`
+    : `/elastic/${domain.cluster}?tab=domains`;
+  return <Link to={to}>{(instance ?? cluster)?.name}</Link>;
+}
+
+function RemoveDomain({ item: domain, onClose }: { item: Domain; onClose(): void }) {
   const path = apiPath("domains/{domain}", domain.id);
-  const action = useAction(
-    (_: null, requestId) => call(path, { method: "DELETE", requestId }),
-    () => {
-      showToast(`${domain.name} is removed`);
-      onClose();
-    },
-  );
+  const action = useAction(sender("DELETE", path), () => {
+    showToast(`${domain.name} is removed`);
+    onClose();
+  });
   return (
     <FormDialog
       title={`Remove ${domain.name}`}
       submit="Remove domain"
       action={action}
-      fields={[]}
-      onSubmit={() => void action.run(null)}
+
       onClose={onClose}
     >
       <p>The domain's certificate and key are deleted.</p>

@@ -1,9 +1,9 @@
-import { FactCard } from "~/pages/instances/Details";
+import { FactCard } from "~/kinds/KindPage";
 import { CopyLine } from "~/ui/Copy";
 import { Fact } from "~/ui/Facts";
+import { hostPort } from "~/ui/hostPort";
 import { State } from "~/ui/State";
 import { tableStyles as t } from "~/ui/Table";
-import { hostPort } from "~/ui/hostPort";
 import { type ElasticCluster, namesOf } from "./elastic";
 
 /** Shows what an elastic cluster runs and how to reach it. */

@@ -1,5 +1,4 @@
 import { Boxes, Plus } from "lucide-react";
-import { Link } from "react-router";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useItems } from "~/live/hooks";
@@ -8,9 +7,7 @@ import { Empty } from "~/ui/Empty";
 import { Page } from "~/ui/Page";
 import { Skeleton } from "~/ui/Skeleton";
 import { State } from "~/ui/State";
-import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
-import styles from "./Elastic.module.css";
-import { ElasticMenu } from "./ElasticMenu";
+import { Head, RowLink, TableFrame, tableStyles as t } from "~/ui/Table";
 import {
   ELASTIC_PAGE,
   type ElasticCluster,
@@ -19,6 +16,8 @@ import {
   namesOf,
   placeOf,
 } from "./elastic";
+import styles from "./Elastic.module.css";
+import { ElasticMenu } from "./ElasticMenu";
 
 const COLUMNS = [
   "Name",
@@ -83,9 +82,7 @@ function Row({ cluster }: { cluster: ElasticCluster }) {
     <tr>
       <td>
         <div>
-          <Link to={`${ELASTIC_PAGE}/${cluster.id}`} className={t["name"]}>
-            {cluster.name}
-          </Link>
+          <RowLink to={`${ELASTIC_PAGE}/${cluster.id}`}>{cluster.name}</RowLink>
           <div className={t["muted"]}>{elastic.imageName}</div>
         </div>
       </td>

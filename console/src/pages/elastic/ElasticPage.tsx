@@ -4,8 +4,8 @@ import { Navigate, useParams } from "react-router";
 import { Advice } from "~/app/Advice";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
+import { Missing } from "~/kinds/KindPage";
 import { useItems } from "~/live/hooks";
-import { Missing } from "~/pages/instances/Details";
 import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
 import { Page } from "~/ui/Page";
@@ -14,13 +14,6 @@ import { State } from "~/ui/State";
 import { useParam } from "~/util/useParam";
 import { ClusterLog } from "./ClusterLog";
 import { DomainList } from "./DomainList";
-import styles from "./Elastic.module.css";
-import { ElasticAccess } from "./ElasticAccess";
-import { ElasticCharts } from "./ElasticCharts";
-import { ElasticInstances } from "./ElasticInstances";
-import { ElasticMenu } from "./ElasticMenu";
-import { RolloutList, RolloutProgress } from "./Rollouts";
-import { ScalingDecisions } from "./ScalingDecisions";
 import {
   ELASTIC_PAGE,
   type ElasticCluster,
@@ -29,6 +22,13 @@ import {
   placeOf,
   whyNoDomains,
 } from "./elastic";
+import styles from "./Elastic.module.css";
+import { ElasticAccess } from "./ElasticAccess";
+import { ElasticCharts } from "./ElasticCharts";
+import { ElasticInstances } from "./ElasticInstances";
+import { ElasticMenu } from "./ElasticMenu";
+import { RolloutList, RolloutProgress } from "./Rollouts";
+import { ScalingDecisions } from "./ScalingDecisions";
 
 const TABS = [
   { value: "", label: "Overview", Content: Overview },

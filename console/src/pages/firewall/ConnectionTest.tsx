@@ -1,50 +1,46 @@
 import { useState } from "react";
 import { call } from "~/api/client";
-import type { QueryOf } from "~/api/operations";
 import { apiPath } from "~/api/paths";
 import type { FirewallVerdict } from "~/api/schema";
-import { FormProblem } from "~/forms/FormProblem";
+import { FormFrame } from "~/forms/FormFrame";
 import { useAction } from "~/forms/useAction";
+import { useLocalForm } from "~/forms/useForm";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
-import { FieldRow, TextField } from "~/ui/Field";
+import { FieldRow } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
-import { SelectField } from "~/ui/SelectField";
 import styles from "./Firewall.module.css";
 
 const PROTOCOLS = ["tcp", "udp", "icmp"].map((value) => ({ value, label: value.toUpperCase() }));
 
 /** Tests which rule applies to a connection. */
 export function ConnectionTest() {
-  const [query, setQuery] = useState({ from: "", to: "", protocol: "tcp" });
+  const form = useLocalForm({ from: "", to: "", protocol: "tcp" });
   const [verdict, setVerdict] = useState<FirewallVerdict>();
-  const test = useAction(requestVerdict, (result) => setVerdict(result));
-  const field = (name: keyof typeof query) => ({
-    value: query[name],
-    onChange(value: string) {
-      setQuery({ ...query, [name]: value });
-      setVerdict(undefined);
-    },
-  });
+  const test = useAction<object, FirewallVerdict>(
+    () => call(apiPath("firewall/verdict"), { query: form.values }),
+    setVerdict,
+  );
+  const onChange = () => setVerdict(undefined);
+  const footer = (
+    <div className={styles["buttons"]}>
+      <Button type="submit" busy={test.busy}>
+        Test
+      </Button>
+    </div>
+  );
   return (
     <Card>
       <CardHead
         title="Test a connection"
         text="Finds the deciding rule without sending a packet."
       />
-      <form
-        className={styles["body"]}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void test.run(query);
-        }}
-      >
+      <FormFrame className={styles["body"]} form={form} action={test} footer={footer}>
         <FieldRow>
-          <TextField label="From" placeholder="192.0.2.10" required {...field("from")} />
-          <TextField label="To" placeholder="frankfurt:22" required {...field("to")} />
-          <SelectField label="Protocol" choices={PROTOCOLS} {...field("protocol")} />
+          <form.Text name="from" label="From" placeholder="192.0.2.10" onChange={onChange} />
+          <form.Text name="to" label="To" placeholder="frankfurt:22" onChange={onChange} />
+          <form.Select name="protocol" label="Protocol" choices={PROTOCOLS} onChange={onChange} />
         </FieldRow>
-        <FormProblem problem={test.problem} />
         {verdict ? (
           <Notice live tone={verdict.action === "ACCEPT" ? "info" : "warn"} title={verdict.action}>
             {verdict.rule
@@ -52,16 +48,7 @@ export function ConnectionTest() {
               : "The firewall does not filter this connection."}
           </Notice>
         ) : null}
-        <div className={styles["buttons"]}>
-          <Button type="submit" busy={test.busy}>
-            Test
-          </Button>
-        </div>
-      </form>
+      </FormFrame>
     </Card>
   );
-}
-
-function requestVerdict(query: QueryOf<"firewall/verdict", "GET">) {
-  return call(apiPath("firewall/verdict"), { query });
 }

@@ -1,102 +1,59 @@
 import { Cpu } from "lucide-react";
-import { useState } from "react";
 import { sender } from "~/api/client";
-import { apiPath } from "~/api/paths";
+import { SELF, apiPath } from "~/api/paths";
 import type { Flavor } from "~/api/types/instance";
+import { AMOUNT, THOUSANDTHS, zeroAsEmpty } from "~/forms/codecs";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError } from "~/forms/useAction";
 import { useCreate } from "~/forms/useCreate";
-import { useFields } from "~/forms/useFields";
+import { useForm } from "~/forms/useForm";
+import { type Closes, removeAtOnce } from "~/kinds/kind";
+import { kindPages } from "~/kinds/kindPages";
 import { useStreamed } from "~/live/useList";
-import { FieldRow, TextField } from "~/ui/Field";
-import { binary, bytes, parseBytes } from "~/util/bytes";
-import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
+import { FieldRow } from "~/ui/Field";
+import { binary, bytes } from "~/util/bytes";
 
-const COLUMNS: readonly Column<Flavor>[] = [
-  { name: "Processors", of: ({ cpuMillis }) => cpuMillis / 1000 },
-  { name: "Memory", of: ({ memoryBytes }) => binary(memoryBytes) },
-  { name: "Disk", of: ({ diskBytes }) => (diskBytes === 0 ? "No limit" : bytes(diskBytes)) },
-];
+/** The flavors: the CPU, memory and disk sizes of instances. */
+export const { List, Item } = kindPages<Flavor>({
+  noun: "Flavor",
+  title: "Flavors",
+  text: "The CPU, memory and disk that an instance gets.",
+  icon: Cpu,
+  empty: "Every instance needs a flavor, such as one processor and 512 MiB.",
+  path: `${SELF}/flavors`,
+  scope: "guests",
+  useList: () => useStreamed("flavors"),
+  columns: [
+    { name: "Processors", of: ({ cpuMillis }) => cpuMillis / 1000 },
+    { name: "Memory", of: ({ memoryBytes }) => binary(memoryBytes) },
+    { name: "Disk", of: ({ diskBytes }) => (diskBytes === 0 ? "No limit" : bytes(diskBytes)) },
+  ],
+  create: { label: "New flavor", form: NewFlavor },
+  actions: [removeAtOnce((id) => apiPath("flavors/{flavor}", id))],
+});
 
-/** Lists the flavors: the CPU, memory and disk sizes of instances. */
-export default function FlavorsPage() {
-  return (
-    <Parts
-      title="Flavors"
-      pageIcon={Cpu}
-      text="The CPU, memory and disk that an instance gets."
-      add="New flavor"
-      empty="Every instance needs a flavor, such as one processor and 512 MiB."
-      list={useStreamed("flavors")}
-      one={(id) => apiPath("flavors/{flavor}", id)}
-      columns={COLUMNS}
-      form={NewFlavor}
-    />
-  );
-}
-
-const NOT_A_SIZE = "Such as 512 MiB or 5 GB.";
-
-function NewFlavor(props: Ends) {
-  const [fields, set] = useFields({ name: "", cpu: "1", memory: "", disk: "" });
-  const [wrong, setWrong] = useState({ cpu: false, memory: false, disk: false });
-  const action = useCreate("flavors", sender("POST", apiPath("flavors")), props.onDone);
-
-  function submit() {
-    const cpuMillis = Math.round(Number(fields.cpu.replace(",", ".")) * 1000);
-    const memoryBytes = parseBytes(fields.memory);
-    const diskBytes = fields.disk.trim() === "" ? 0 : parseBytes(fields.disk);
-    const now = {
-      cpu: !(cpuMillis > 0),
-      memory: memoryBytes === undefined,
-      disk: diskBytes === undefined,
-    };
-    setWrong(now);
-    if (!now.cpu && memoryBytes !== undefined && diskBytes !== undefined) {
-      void action.run({ name: fields.name.trim(), cpuMillis, memoryBytes, diskBytes });
-    }
-  }
-
+function NewFlavor({ onClose }: Closes) {
+  const form = useForm("CreateFlavorRequest");
+  const action = useCreate("flavors", sender("POST", apiPath("flavors")), onClose);
   return (
     <FormDialog
       title="New flavor"
       submit="Create flavor"
+      form={form}
       action={action}
-      fields={["name", "cpuMillis", "memoryBytes", "diskBytes"]}
-      onSubmit={submit}
-      onClose={props.onClose}
+      onClose={onClose}
     >
       <FieldRow>
-        <TextField
-          label="Name"
-          placeholder="small"
-          value={fields.name}
-          onChange={set("name")}
-          error={fieldError(action.problem, "name")}
-        />
-        <TextField
-          label="Processors"
-          inputMode="decimal"
-          value={fields.cpu}
-          onChange={set("cpu")}
-          error={wrong.cpu ? "Such as 0.5 or 2." : fieldError(action.problem, "cpuMillis")}
-        />
+        <form.Text name="name" label="Name" placeholder="small" />
+        <form.Text name="cpuMillis" label="Processors" as={THOUSANDTHS} />
       </FieldRow>
       <FieldRow>
-        <TextField
-          label="Memory"
-          placeholder="512 MiB"
-          value={fields.memory}
-          onChange={set("memory")}
-          error={wrong.memory ? NOT_A_SIZE : fieldError(action.problem, "memoryBytes")}
-        />
-        <TextField
+        <form.Text name="memoryBytes" label="Memory" as={AMOUNT} placeholder="512 MiB" />
+        <form.Text
+          name="diskBytes"
           label="Disk"
+          as={zeroAsEmpty(AMOUNT)}
           placeholder="No limit"
           optional
-          value={fields.disk}
-          onChange={set("disk")}
-          error={wrong.disk ? NOT_A_SIZE : fieldError(action.problem, "diskBytes")}
         />
       </FieldRow>
     </FormDialog>

@@ -34,13 +34,13 @@ export function tracksOf(of: {
     },
     {
       title: "Add a user",
-      text: "Each user has one link for all servers.",
+      text: "Each user has one subscription URL for all servers.",
       to: `${SELF}/users?dialog=new-user`,
       done: counts.users > 0,
     },
     {
       title: "Connect an app",
-      text: "Open a user's link and scan its QR code.",
+      text: "Open a user's subscription URL and scan its QR code.",
       to: `${SELF}/users`,
       done: counts.online > 0 || of.nodes.some((node) => node.trafficBytes > 0),
     },

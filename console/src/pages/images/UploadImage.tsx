@@ -1,15 +1,13 @@
 import { useState } from "react";
 import { call } from "~/api/client";
-import { apiPath, type ApiPath } from "~/api/paths";
-import type { Image } from "~/api/types/instance";
+import { type ApiPath, apiPath } from "~/api/paths";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError, useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
+import type { Closes } from "~/kinds/kind";
 import { useItems } from "~/live/hooks";
-import { FieldFrame, TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
+import { FieldFrame } from "~/ui/Field";
 import { showToast } from "~/ui/toasts";
-import type { Ends } from "~/pages/parts/Parts";
 
 const CHUNK_BYTES = 256 * 1024;
 /** Browsers hash a file only in one piece, in memory. */
@@ -23,42 +21,31 @@ const LAYOUTS = [
   { value: "iso", label: "ISO" },
 ] as const;
 
-interface Upload {
-  name: string;
-  layout: Image["layout"];
-  file: File | undefined;
-}
-
 /** Uploads a file as an image. The same name and file resume an interrupted upload. */
-export function UploadImage(props: Ends) {
+export function UploadImage(props: Closes) {
   const images = useItems("images").items;
-  const [fields, set] = useFields<Upload>({ name: "", layout: "archive", file: undefined });
+  const form = useForm("CreateImageRequest", { layout: "archive" });
+  const { name, layout } = form.values;
+  const [file, setFile] = useState<File>();
   const [percent, setPercent] = useState(0);
   const action = useAction(
     async (file: File, requestId: string) => {
-      const body = {
-        name: fields.name.trim(),
-        layout: fields.layout,
-        bytes: file.size,
-        digest: await sha256(file),
-      };
+      const body = { name, layout, bytes: file.size, digest: await sha256(file) };
       const image =
         images.find((each) => each.name === body.name && each.digest === body.digest) ??
         (await call(apiPath("images"), { method: "POST", body, requestId }));
       await send(apiPath("images/{image}/content", image.id), file, setPercent);
     },
     () => {
-      showToast(`${fields.name} is uploaded`);
-      props.onDone();
+      showToast(`${name} is uploaded`);
+      props.onClose();
     },
   );
-  const { file } = fields;
 
   function choose(chosen: File | undefined) {
-    set("file")(chosen);
-    set("layout")(
-      LAYOUTS.find(({ value }) => chosen?.name.endsWith(`.${value}`))?.value ?? fields.layout,
-    );
+    setFile(chosen);
+    const byEnding = LAYOUTS.find(({ value }) => chosen?.name.endsWith(`.${value}`));
+    form.set("layout", byEnding?.value ?? layout);
   }
 
   return (
@@ -66,7 +53,7 @@ export function UploadImage(props: Ends) {
       title="Upload an image"
       submit={action.busy ? `Uploading: ${percent}%` : "Upload"}
       action={action}
-      fields={["name"]}
+      form={form}
       reason={
         file === undefined
           ? "Choose a file."
@@ -77,13 +64,7 @@ export function UploadImage(props: Ends) {
       onSubmit={() => file && void action.run(file)}
       onClose={props.onClose}
     >
-      <TextField
-        label="Name"
-        placeholder="web"
-        value={fields.name}
-        onChange={set("name")}
-        error={fieldError(action.problem, "name")}
-      />
+      <form.Text name="name" label="Name" placeholder="web" />
       <FieldFrame label="File" hint="Not compressed, and smaller than 2 GiB." optional={false}>
         {({ id, describedBy }) => (
           <input
@@ -94,7 +75,7 @@ export function UploadImage(props: Ends) {
           />
         )}
       </FieldFrame>
-      <SelectField label="Type" value={fields.layout} choices={LAYOUTS} onChange={set("layout")} />
+      <form.Select name="layout" label="Type" choices={LAYOUTS} />
     </FormDialog>
   );
 }

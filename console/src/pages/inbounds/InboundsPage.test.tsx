@@ -1,8 +1,8 @@
-import { dialogOf, expect, row, test } from "~/test/app";
+import { dialogOf, edit, expect, row, test } from "~/test/app";
 
 test("a taken port is refused beside its field", async ({ page, enter }) => {
   await enter("/clusters/self/inbounds");
-  await page.getByRole("button", { name: "Frankfurt TV", exact: true }).click();
+  await edit(page, "Frankfurt TV");
   await page.getByLabel("Port").fill("443");
   // Inbounds with different sites can share a port.
   await page.getByLabel("Masquerade site").fill("www.heise.de");

@@ -1,149 +1,104 @@
-import { DoorOpen, EllipsisVertical, Plus } from "lucide-react";
-import { useCallback, useMemo } from "react";
+import { DoorOpen, Pencil } from "lucide-react";
+import { SELF } from "~/api/paths";
 import type { Inbound } from "~/api/types/vpn";
-import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useMoveInbound } from "~/forms/useMoveInbound";
+import { ActionsMenu } from "~/kinds/ItemActions";
+import type { ListedKind } from "~/kinds/kind";
+import { KindList, KindTable } from "~/kinds/KindList";
+import { FactCard } from "~/kinds/KindPage";
+import { itemPage } from "~/kinds/kindPages";
 import { useItems } from "~/live/hooks";
+import { useStreamed } from "~/live/useList";
 import { InboundMenu } from "~/pages/map/InboundMenu";
+import { InboundFacts } from "~/pages/map/InboundPanel";
 import { useOnlineOf } from "~/topology/view/useOnline";
-import { Button } from "~/ui/Button";
-import { Empty } from "~/ui/Empty";
-import { IconButton } from "~/ui/IconButton";
-import { Menu } from "~/ui/Menu";
-import { Page } from "~/ui/Page";
-import { SearchField } from "~/ui/SearchField";
-import { Skeleton } from "~/ui/Skeleton";
-import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
-import { useParam } from "~/util/useParam";
-import { plural } from "~/util/words";
+import { Notice } from "~/ui/Notice";
+import { tableStyles as t } from "~/ui/Table";
 import { InboundHealth } from "./InboundHealth";
 
-export default function InboundsPage() {
-  const { items, synced } = useItems("inbounds");
+const INBOUNDS: ListedKind<Inbound> = {
+  noun: "Inbound",
+  title: "Inbounds",
+  text: "Entry points into the VPN, each on one worker.",
+  icon: DoorOpen,
+  empty: "Open one on a worker and put it into a route; then users can connect.",
+  path: `${SELF}/inbounds`,
+  scope: "topology",
+  useList: () => useStreamed("inbounds"),
+  columns: [
+    {
+      name: "State",
+      of: ({ status }) => (
+        <span title={status.why}>
+          <InboundHealth status={status} />
+        </span>
+      ),
+    },
+    {
+      name: "Server",
+      of: ({ nodeName, port, hopNames }) => (
+        <>
+          {nodeName}
+          <span className={t["muted"]}>:{port}</span>
+          {hopNames.map((name) => ` → ${name}`)}
+        </>
+      ),
+    },
+    { name: "Route", of: ({ routeName }) => routeName || <span className={t["muted"]}>None</span> },
+    {
+      name: "Protocol and transport",
+      of: ({ way, fallback }) => (
+        <>
+          {way}
+          {fallback ? <span className={t["muted"]}> · fallback</span> : null}
+        </>
+      ),
+    },
+    { name: "Site", of: (inbound) => inbound.masquerade || inbound.serverNames[0] },
+    { name: "Online", of: (inbound) => <Online inbound={inbound} /> },
+  ],
+  create: { label: "New inbound", dialog: "new-inbound" },
+  actions: [{ label: "Edit…", icon: Pencil, dialog: "edit-inbound" }],
+  Menu: RowMenu,
+  Cards: ({ item }) => (
+    <FactCard title="Settings">
+      <InboundFacts inbound={item} />
+    </FactCard>
+  ),
+  Details: ({ item }) => (item.status.why ? <Notice tone="warn">{item.status.why}</Notice> : null),
+};
+
+export const Item = itemPage(INBOUNDS);
+
+export function List() {
+  return <KindList kind={INBOUNDS} searchIn={searchText} />;
+}
+
+/** The inbounds of a route or of a server, on its page. */
+export function InboundsOf({ route, node }: { route?: string; node?: string }) {
+  const items = useItems("inbounds").items.filter(
+    (each) => each.route === route || each.node === node,
+  );
+  return items.length === 0 ? null : <KindTable kind={INBOUNDS} label="Inbounds" items={items} />;
+}
+
+function Online({ inbound }: { inbound: Inbound }) {
+  return useOnlineOf(inbound).toLocaleString("en");
+}
+
+function RowMenu({ item }: { item: Inbound }) {
   const routes = useItems("routes").items;
-  const { show } = useDialog();
   const reason = useWriteReason("topology");
   const { move } = useMoveInbound();
-  const [query, setQuery] = useParam("q", { replace: true });
-  const found = useMemo(() => items.filter((i) => matches(i, query ?? "")), [items, query]);
-  const menuOf = useCallback(
-    (inbound: Inbound) => (
-      <InboundMenu inbound={inbound} routes={routes} onMove={move} reason={reason} />
-    ),
-    [routes, move, reason],
-  );
-  const create = (
-    <Button
-      look="primary"
-      icon={<Plus size={15} />}
-      reason={reason}
-      onClick={() => show("new-inbound")}
-    >
-      New inbound
-    </Button>
-  );
   return (
-    <Page
-      title="Inbounds"
-      text="Entry points into the VPN, each on one worker."
-      actions={
-        <>
-          <SearchField label="Search inbounds" value={query ?? ""} onChange={setQuery} />
-          {create}
-        </>
-      }
-    >
-      {!synced ? <Skeleton rows={6} /> : null}
-      {synced && items.length === 0 ? (
-        <Empty title="No inbound yet" icon={<DoorOpen size={18} />} action={create}>
-          Open one on a worker and put it into a route; then users can connect.
-        </Empty>
-      ) : null}
-      {found.length > 0 ? (
-        <TableFrame label="Inbounds">
-          <Head
-            columns={[
-              "Name",
-              "State",
-              "Server",
-              "Route",
-              "Way in",
-              "Site",
-              "Online",
-              { name: "Actions", hidden: true },
-            ]}
-          />
-          <tbody>
-            {found.map((inbound) => (
-              <Row
-                key={inbound.id}
-                inbound={inbound}
-                menu={menuOf(inbound)}
-                onOpen={() => show("edit-inbound", inbound.id)}
-              />
-            ))}
-          </tbody>
-        </TableFrame>
-      ) : null}
-      {synced && items.length > 0 && found.length === 0 ? (
-        <Empty title={`None of ${plural(items.length, "inbound")} fits “${query ?? ""}”`} />
-      ) : null}
-    </Page>
+    <ActionsMenu name={item.name}>
+      <InboundMenu inbound={item} routes={routes} onMove={move} reason={reason} />
+    </ActionsMenu>
   );
 }
 
-function Row(props: { inbound: Inbound; menu: React.ReactNode; onOpen(): void }) {
-  const { inbound } = props;
-  const online = useOnlineOf(inbound);
-  return (
-    <tr>
-      <td>
-        <button type="button" className={t["nameButton"]} onClick={props.onOpen}>
-          {inbound.name}
-        </button>
-      </td>
-      <td data-label="State" title={inbound.status.why}>
-        <InboundHealth status={inbound.status} />
-      </td>
-      <td data-label="Server">
-        {inbound.nodeName}
-        <span className={t["muted"]}>:{inbound.port}</span>
-        {inbound.hopNames.map((name) => ` → ${name}`)}
-      </td>
-      <td data-label="Route">{inbound.routeName || <span className={t["muted"]}>None</span>}</td>
-      <td data-label="Way in">
-        {inbound.way}
-        {inbound.fallback ? <span className={t["muted"]}> · fallback</span> : null}
-      </td>
-      <td data-label="Site">{inbound.masquerade || inbound.serverNames[0]}</td>
-      <td data-label="Online">{online.toLocaleString("en")}</td>
-      <td className={t["actions"]}>
-        <Menu
-          trigger={
-            <IconButton
-              name={`Actions for ${inbound.name}`}
-              icon={<EllipsisVertical size={15} />}
-            />
-          }
-        >
-          {props.menu}
-        </Menu>
-      </td>
-    </tr>
-  );
-}
-
-function matches(inbound: Inbound, query: string): boolean {
-  const { name, nodeName, routeName, masquerade } = inbound;
-  const text = [
-    name,
-    ...inbound.hopNames,
-    nodeName,
-    routeName,
-    masquerade,
-    inbound.way,
-    ...inbound.serverNames,
-  ].join(" ");
-  return text.toLowerCase().includes(query.trim().toLowerCase());
+function searchText(inbound: Inbound): string {
+  const { name, hopNames, nodeName, routeName, masquerade, way, serverNames } = inbound;
+  return [name, ...hopNames, nodeName, routeName, masquerade, way, ...serverNames].join(" ");
 }

@@ -1,16 +1,9 @@
 import { sender } from "~/api/client";
 import type { ApiPath } from "~/api/paths";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { useForm } from "~/forms/useForm";
 import { useOperation } from "~/forms/useOperation";
 import { useWorkers } from "~/pages/volumes/VolumeFields";
-import { Check } from "~/ui/CheckList";
-import { TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
-
-/** No node can have this name. */
-const ANY = "*";
 
 /** The form for the new instance that a clone or a restore creates. */
 export function CopyDialog(props: {
@@ -24,7 +17,7 @@ export function CopyDialog(props: {
   onStarted?: () => void;
   onClose(): void;
 }) {
-  const [fields, set] = useFields({ name: props.name, node: ANY, stopped: false });
+  const form = useForm("CopyInstanceRequest", { name: props.name }, { stopped: false });
   const workers = useWorkers("");
   const action = useOperation(sender("POST", props.path), props.onStarted);
   return (
@@ -33,30 +26,19 @@ export function CopyDialog(props: {
       description={props.description}
       submit={props.submit}
       action={action}
-      fields={["name"]}
-      onSubmit={() =>
-        void action.run({
-          name: fields.name.trim(),
-          node: fields.node === ANY ? undefined : fields.node,
-          running: fields.stopped ? false : undefined,
-        })
-      }
+      form={form}
       onClose={props.onClose}
     >
-      <TextField
-        label="Name"
-        value={fields.name}
-        onChange={set("name")}
-        error={fieldError(action.problem, "name")}
-      />
-      <SelectField
+      <form.Text name="name" label="Name" />
+      <form.Select
+        name="node"
         label="Worker"
         hint="The instance stays stopped if one of its ports is taken there."
-        value={fields.node}
-        choices={[{ value: ANY, label: "Automatic" }, ...workers]}
-        onChange={set("node")}
+        none="Automatic"
+        choices={workers}
       />
-      <Check label="Leave it stopped" checked={fields.stopped} onChange={set("stopped")} />
+      <form.Check name="stopped" label="Leave it stopped" />
+      {form.values.stopped ? <form.Fixed name="running" value={false} /> : null}
     </FormDialog>
   );
 }

@@ -1,56 +1,21 @@
-import type { ApiProblem } from "~/api/problem";
-import { fieldError } from "~/forms/useAction";
+import { SIZE, THOUSANDTHS, TRIMMED } from "~/forms/codecs";
+import { useEnclosingForm } from "~/forms/useForm";
 import { useOffer } from "~/forms/useOffer";
 import { useRoom } from "~/forms/useRoom";
-import { FieldRow, TextArea, TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
-import type { Errors, Settings } from "./settings";
+import { FieldRow } from "~/ui/Field";
+import { DISK } from "./settings";
 
-/** The state of a form that creates or changes an instance. */
-export interface SettingsForm {
-  fields: Settings;
-  set(name: keyof Settings): (value: string) => void;
-  problem: ApiProblem | undefined;
-  errors: Errors;
-}
+const CLASSES = {
+  keep: ["Stays there", "The instance waits for its worker and keeps its disk."],
+  replica: ["Another is started elsewhere", "It may run twice for a while."],
+  singleton: ["Moves, and never runs twice", "It is stopped there before it is started elsewhere."],
+} as const;
 
-/** The properties that bind a field to one setting. */
-export function bind(form: SettingsForm, name: keyof Settings) {
-  return {
-    value: form.fields[name],
-    onChange: form.set(name),
-    error: form.errors[name] ?? fieldError(form.problem, name),
-  };
-}
-
-const CLASSES = [
-  {
-    value: "keep",
-    label: "Stays there",
-    hint: "The instance waits for its worker and keeps its disk.",
-  },
-  {
-    value: "replica",
-    label: "Another is started elsewhere",
-    hint: "It may run twice for a while.",
-  },
-  {
-    value: "singleton",
-    label: "Moves, and never runs twice",
-    hint: "It is stopped there before it is started elsewhere.",
-  },
-] as const;
-
-export const RESTART_POLICIES = [
-  { value: "always", label: "Always" },
-  { value: "onFailure", label: "Only after a failure" },
-  { value: "never", label: "Never" },
-];
-
-const FIRMWARES = [
-  { value: "bios", label: "BIOS" },
-  { value: "uefi", label: "UEFI" },
-];
+export const RESTART_POLICIES = {
+  always: "Always",
+  onFailure: "Only after a failure",
+  never: "Never",
+};
 
 const CPU_MODELS = [
   { value: "", label: "Default", hint: "The best that all workers have." },
@@ -61,41 +26,44 @@ const CPU_MODELS = [
   { value: "host", label: "host", hint: "Migrates only to an identical processor." },
 ];
 
-export function ClassField(props: SettingsForm) {
-  return <SelectField label="If its worker is lost" choices={CLASSES} {...bind(props, "class")} />;
+const useInstanceForm = useEnclosingForm<"UpdateInstanceRequest">;
+
+export function ClassField() {
+  const form = useInstanceForm();
+  return <form.Select name="class" label="If its worker is lost" labels={CLASSES} />;
 }
 
 /** A flavor, or processors, memory and disk one by one. */
-export function GuestSize(props: SettingsForm & { vm: boolean; onFlavor(flavor: string): void }) {
-  const { vm, fields } = props;
+export function GuestSize(props: { vm: boolean; flavor: string; onFlavor?(id: string): void }) {
+  const { vm, flavor } = props;
+  const form = useInstanceForm();
   const { flavors } = useOffer("");
-  const room = useRoom(fields.flavor);
+  const room = useRoom(flavor);
   return (
     <>
-      <SelectField
+      <form.Select
+        name="flavor"
         label="Flavor"
         hint={room}
-        choices={[{ value: "", label: "Custom size" }, ...flavors]}
-        {...bind(props, "flavor")}
+        none="Custom size"
+        choices={flavors}
+        value={flavor}
         onChange={props.onFlavor}
       />
-      {fields.flavor === "" ? (
+      {flavor === "" ? (
         <FieldRow>
-          <TextField
-            label="Processors"
-            inputMode="decimal"
-            placeholder="1"
-            {...bind(props, "cpuMillis")}
-          />
-          <TextField
+          <form.Text name="cpuMillis" label="Processors" as={THOUSANDTHS} placeholder="1" />
+          <form.Text
+            name="memoryBytes"
             label="Memory"
+            as={SIZE}
             placeholder={vm ? "1 GiB" : "512 MiB"}
-            {...bind(props, "memoryBytes")}
           />
-          <TextField
+          <form.Text
+            name="diskBytes"
             label="Disk"
+            as={DISK}
             placeholder={vm ? "10 GiB" : "No limit"}
-            {...bind(props, "diskBytes")}
           />
         </FieldRow>
       ) : null}
@@ -103,39 +71,36 @@ export function GuestSize(props: SettingsForm & { vm: boolean; onFlavor(flavor: 
   );
 }
 
-export function SshKeyField(props: SettingsForm) {
+export function SshKeyField() {
+  const form = useInstanceForm();
   return (
-    <TextArea
+    <form.Area
+      name="sshKey"
       label="SSH public key"
+      as={TRIMMED}
       optional
       mono
       rows={2}
       placeholder="ssh-ed25519 AAAA…"
       hint="cloud-init installs it for the image's default user."
-      {...bind(props, "sshKey")}
     />
   );
 }
 
 /** The virtual hardware that only virtual machines have. */
-export function MachineFields(props: SettingsForm & { existing?: boolean }) {
+export function MachineFields(props: { existing?: boolean }) {
+  const form = useInstanceForm();
   return (
     <>
       <FieldRow>
-        <SelectField label="Firmware" choices={FIRMWARES} {...bind(props, "firmware")} />
-        <SelectField
+        <form.Select name="firmware" label="Firmware" labels={{ bios: "BIOS", uefi: "UEFI" }} />
+        <form.Select
+          name="cpuModel"
           label="Processor model"
           choices={props.existing ? CPU_MODELS.slice(1) : CPU_MODELS}
-          {...bind(props, "cpuModel")}
         />
       </FieldRow>
-      <TextField
-        label="Bridges"
-        optional
-        placeholder="vmbr0"
-        hint="Linux bridges of the worker. It gets a network card in each."
-        {...bind(props, "bridges")}
-      />
+      <form.Text name="bridges" label="Bridges" optional placeholder="vmbr0" help />
     </>
   );
 }

@@ -1,6 +1,7 @@
 import { Link, useParams } from "react-router";
 import { linked } from "~/api/paths";
 import type { Guest, Instance } from "~/api/types/instance";
+import { FactCard, Missing } from "~/kinds/KindPage";
 import { useItem, useItems } from "~/live/hooks";
 import { DomainList } from "~/pages/elastic/DomainList";
 import { ELASTIC_PAGE } from "~/pages/elastic/elastic";
@@ -9,14 +10,13 @@ import { Fact } from "~/ui/Facts";
 import { Page } from "~/ui/Page";
 import { binary } from "~/util/bytes";
 import { exact } from "~/util/time";
-import { FactCard, Missing } from "./Details";
+import { ConsoleCard } from "./console/ConsoleCard";
 import { Emulation } from "./Emulation";
+import { INSTANCES_PAGE, VOLUMES_PAGE, addressesOf, portsOf, typeOf } from "./guest";
 import styles from "./Guests.module.css";
 import { RESTART_POLICIES } from "./InstanceFields";
 import { InstanceMenu } from "./InstanceMenu";
 import { InstanceStatus } from "./InstanceStatus";
-import { ConsoleCard } from "./console/ConsoleCard";
-import { INSTANCES_PAGE, VOLUMES_PAGE, addressesOf, portsOf, typeOf } from "./guest";
 
 /** One instance: its state, hardware, network and volumes. */
 export default function InstancePage() {
@@ -74,7 +74,7 @@ function Overview(props: { instance: Instance }) {
   const { instance } = props;
   const { guest } = instance;
   const cluster = useItem("clusters", instance.cluster);
-  const policy = RESTART_POLICIES.find(({ value }) => value === guest?.restartPolicy);
+  const policy = guest && RESTART_POLICIES[guest.restartPolicy];
   return (
     <FactCard title="Overview">
       <Fact name="State">
@@ -93,7 +93,7 @@ function Overview(props: { instance: Instance }) {
       ) : null}
       <Fact name="Image">{instance.imageName || "None"}</Fact>
       <Fact name="Class">{instance.class}</Fact>
-      {policy ? <Fact name="Restarts">{policy.label}</Fact> : null}
+      {policy ? <Fact name="Restarts">{policy}</Fact> : null}
       {guest?.bootOrder ? <Fact name="Boot order">{guest.bootOrder}</Fact> : null}
       <Fact name="Created">{exact(instance.createdAt)}</Fact>
     </FactCard>

@@ -100,7 +100,7 @@ test("an instance gets a secret, which is then changed and cannot be deleted", a
   await page.getByRole("link", { name: "Secrets and keys", exact: true }).click();
   const table = page.getByRole("table", { name: "Secrets" });
   await expect(table).toContainText("instance pg");
-  await table.getByRole("button", { name: "Change…" }).first().click();
+  await table.getByRole("button", { name: "Change" }).first().click();
   await expect(dialogOf(page)).toContainText("Instance pg restarts.");
   await page.getByLabel("Value").fill("hush");
   await page.getByRole("button", { name: "Change secret" }).click();

@@ -1,18 +1,17 @@
-import { useState } from "react";
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { Node } from "~/api/types/cluster";
 import type { Instance } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
+import { useForm } from "~/forms/useForm";
 import { useOperation } from "~/forms/useOperation";
 import { useItems } from "~/live/hooks";
-import { SelectField } from "~/ui/SelectField";
 import { isEmulating } from "./guest";
 
 /** Moves an instance with its volumes to another worker, and shows the operation. */
 export default function MigrateInstance(props: { item: Instance; onClose(): void }) {
   const { item, onClose } = props;
-  const [node, setNode] = useState("");
+  const form = useForm("MigrateInstanceRequest");
   const action = useOperation(sender("POST", apiPath("instances/{instance}:migrate", item.id)));
   const vm = item.guest?.vm ?? false;
   const targets = useItems("nodes")
@@ -30,20 +29,18 @@ export default function MigrateInstance(props: { item: Instance; onClose(): void
       description={describe(item)}
       submit="Migrate"
       action={action}
-      fields={[]}
+      form={form}
       reason={targets.length === 0 ? "The cluster has no other worker." : undefined}
-      onSubmit={() => void action.run(node === "" ? {} : { node })}
+
       onClose={onClose}
     >
-      <SelectField
+      <form.Select
+        name="node"
         label="Target"
         hint={`If the migration fails or you cancel it, it stays on ${item.status.nodeName}.`}
-        value={node}
-        choices={[{ value: "", label: "Choose automatically" }, ...targets]}
-        onChange={(next) => {
-          setNode(next);
-          action.clear();
-        }}
+        none="Choose automatically"
+        choices={targets}
+        onChange={action.clear}
       />
     </FormDialog>
   );

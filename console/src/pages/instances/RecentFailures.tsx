@@ -34,7 +34,7 @@ export function RecentFailures() {
   }
   return (
     <>
-      <More label={`Recent failures (${items.length})`} wrong={false}>
+      <More label={`Recent failures (${items.length})`}>
         <TableFrame label="Recent failures">
           <Head columns={COLUMNS} />
           <tbody>

@@ -1,20 +1,33 @@
 import { expect, test } from "vitest";
-import { requestOf } from "./settings";
+import { SIZE, THOUSANDTHS, WHOLE, variables } from "~/forms/codecs";
+import { isUnreadable } from "~/forms/request";
+import { DISK, PORT_PAIRS } from "./settings";
 
 test("sizes are binary, and empty ones are left to the server", () => {
-  expect(requestOf({ cpuMillis: "0.5", memoryBytes: "512M", diskBytes: " " }).body).toEqual({
-    cpuMillis: 500,
-    memoryBytes: 2 ** 29,
-  });
-  expect(requestOf({ diskBytes: "20" }).body).toEqual({ diskBytes: 20 * 2 ** 30 });
+  expect(THOUSANDTHS.parse("0.5")).toBe(500);
+  expect(SIZE.parse("512M")).toBe(2 ** 29);
+  expect([" ", "0", "20"].map(DISK.parse)).toEqual([null, 0, 20 * 2 ** 30]);
 });
 
-test("invalid text is reported for its field", () => {
-  const { errors } = requestOf({ cpuMillis: "-1", memoryBytes: "0", ports: "80", bootOrder: "x" });
-  expect(Object.keys(errors)).toEqual(["cpuMillis", "memoryBytes", "ports", "bootOrder"]);
+test("invalid text is recognised", () => {
+  const values = [
+    THOUSANDTHS.parse("-1"),
+    SIZE.parse("0"),
+    PORT_PAIRS.parse("80"),
+    WHOLE.parse("x"),
+  ];
+  expect(values.map(isUnreadable)).toEqual([true, true, true, true]);
 });
 
 test("a variable is kept by its name, set with a value and removed with its line", () => {
-  const { body } = requestOf({ environment: "KEPT\nSET=a=b\nNEW=" }, ["KEPT", "SET", "GONE"]);
-  expect(body).toEqual({ environment: { SET: "a=b", NEW: "", GONE: null } });
+  const patch = variables(["KEPT", "SET", "GONE"]).parse("KEPT\nSET=a=b\nNEW=");
+  expect(patch).toEqual({ SET: "a=b", NEW: "", GONE: null });
+});
+
+test("there is one variable per line, whatever its value contains", () => {
+  expect(variables().parse(" A=1\n\nURL=http://x/?a=b \nLONE")).toEqual({
+    A: "1",
+    URL: "http://x/?a=b",
+    LONE: "",
+  });
 });

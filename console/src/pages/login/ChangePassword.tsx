@@ -6,7 +6,7 @@ import { Frame } from "./Frame";
 import styles from "./Frame.module.css";
 
 /** Forces the change of an initial or reset password before the console opens. */
-export function ChangePassword(props: {
+export default function ChangePassword(props: {
   session: Session;
   onDone(session: Session): void;
   onCancel(): void;

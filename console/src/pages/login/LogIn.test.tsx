@@ -5,7 +5,7 @@ test("the page asked for opens after logging in", async ({ page }) => {
   await page.goto("/clusters/self/users?q=chen");
   await page.getByLabel("Password").fill("partridge-42");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("button", { name: "chen.wei", exact: true })).toBeVisible();
+  await expect(page.getByRole("link", { name: "chen.wei", exact: true })).toBeVisible();
 });
 
 describe("an initial password", () => {

@@ -12,6 +12,7 @@ import { Frame } from "./Frame";
 import styles from "./Frame.module.css";
 import { OidcButton } from "./OidcLogin";
 
+/** This form does without `useForm`, so that the first page does not load the form library. */
 export function LogIn(props: { onDone(session: Session): void }) {
   const [name, setName] = useState("admin");
   const [password, setPassword] = useState("");

@@ -66,42 +66,9 @@ export function InboundPanel(props: { inbound: Inbound }) {
               {inbound.nodeName}
             </button>
           </Fact>
-          {inbound.hops.map((hop, at) => (
-            <Fact key={hop} name={`Hop ${at + 2}`}>
-              {inbound.hopNames[at]}, port {inbound.hopPorts[at]}
-            </Fact>
-          ))}
           <Fact name="Route">{inbound.routeName || "None: no user is sent here"}</Fact>
           <Fact name="Users online">{online.toLocaleString("en")}</Fact>
-          <Fact name="Port">{inbound.port}</Fact>
-          {wayFacts(inbound).map(([name, value]) => (
-            <Fact key={name} name={name}>
-              {value}
-            </Fact>
-          ))}
-          <Fact name="Torrents">{inbound.blockTorrents ? "Blocked" : "Allowed"}</Fact>
-          <Fact name="Blocked ports">
-            {[...(inbound.allowSmtp ? [] : ["25"]), ...inbound.blockedPorts].join(", ") || "None"}
-          </Fact>
-          <Fact name="Connection log">
-            {inbound.connectionLogSeconds === 0 ? "Off" : span(inbound.connectionLogSeconds)}
-          </Fact>
-          <Fact name="Private networks">{inbound.allowedNetworks.join(", ") || "Blocked"}</Fact>
-          {inbound.security === "reality" ? (
-            <>
-              <Fact name="Short ids">
-                <span className={styles["mono"]}>{inbound.shortIds.join(", ")}</span>
-              </Fact>
-              <Fact name="Public key">
-                <span className={styles["row"]}>
-                  <span className={`${styles["rowName"]} ${styles["mono"]}`}>
-                    {inbound.publicKey}
-                  </span>
-                  <CopyButton text={inbound.publicKey} name="Copy public key" />
-                </span>
-              </Fact>
-            </>
-          ) : null}
+          <InboundFacts inbound={inbound} />
           <Fact name="Created">{day(inbound.createdAt)}</Fact>
         </Facts>
       </section>
@@ -109,7 +76,47 @@ export function InboundPanel(props: { inbound: Inbound }) {
   );
 }
 
-function wayFacts(inbound: Inbound) {
+/** An inbound's settings, for the map's panel and for its own page. */
+export function InboundFacts({ inbound }: { inbound: Inbound }) {
+  return (
+    <>
+      <Fact name="Port">{inbound.port}</Fact>
+      {inbound.hops.map((hop, at) => (
+        <Fact key={hop} name={`Hop ${at + 2}`}>
+          {inbound.hopNames[at]}, port {inbound.hopPorts[at]}
+        </Fact>
+      ))}
+      {protocolFacts(inbound).map(([name, value]) => (
+        <Fact key={name} name={name}>
+          {value}
+        </Fact>
+      ))}
+      <Fact name="Torrents">{inbound.blockTorrents ? "Blocked" : "Allowed"}</Fact>
+      <Fact name="Blocked ports">
+        {[...(inbound.allowSmtp ? [] : ["25"]), ...inbound.blockedPorts].join(", ") || "None"}
+      </Fact>
+      <Fact name="Connection log">
+        {inbound.connectionLogSeconds === 0 ? "Off" : span(inbound.connectionLogSeconds)}
+      </Fact>
+      <Fact name="Private networks">{inbound.allowedNetworks.join(", ") || "Blocked"}</Fact>
+      {inbound.security === "reality" ? (
+        <>
+          <Fact name="Short ids">
+            <span className={styles["mono"]}>{inbound.shortIds.join(", ")}</span>
+          </Fact>
+          <Fact name="Public key">
+            <span className={styles["row"]}>
+              <span className={`${styles["rowName"]} ${styles["mono"]}`}>{inbound.publicKey}</span>
+              <CopyButton text={inbound.publicKey} name="Copy public key" />
+            </span>
+          </Fact>
+        </>
+      ) : null}
+    </>
+  );
+}
+
+function protocolFacts(inbound: Inbound) {
   return Object.entries({
     "Masquerade site": inbound.masquerade,
     "Server names": inbound.serverNames.join(", "),

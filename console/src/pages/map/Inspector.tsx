@@ -54,5 +54,5 @@ function Content(props: { choice: Choice; topology: Topology }) {
   if (route !== undefined) {
     return <RoutePanel item={route} />;
   }
-  return <Empty title="It is gone">It was removed, or the link is old.</Empty>;
+  return <Empty title="It is gone">It was removed, or this page's address is outdated.</Empty>;
 }

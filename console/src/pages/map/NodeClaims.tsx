@@ -15,7 +15,7 @@ export function NodeClaims(props: { node: Node }) {
     retry: false,
   });
   return data === undefined ? null : (
-    <More label={`Ports and addresses in use (${data.items.length})`} wrong={false}>
+    <More label={`Ports and addresses in use (${data.items.length})`}>
       <Facts>
         {data.items.map(({ value, owner }) => (
           <Fact key={`${value} ${owner}`} name={value}>

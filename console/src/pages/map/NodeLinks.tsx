@@ -3,7 +3,7 @@ import { useHistory, useItem } from "~/live/hooks";
 import { Dot } from "~/ui/State";
 import styles from "./panel.module.css";
 
-/** Shows the health of a node's connections to the masters, if they have several links. */
+/** Shows the health of a node's connections to the masters, over several network links. */
 export function NodeLinks(props: { node: string }) {
   const reports = useHistory(props.node)?.latest.links ?? [];
   if (reports.length === 0) {
@@ -11,7 +11,7 @@ export function NodeLinks(props: { node: string }) {
   }
   return (
     <section className={styles["section"]}>
-      <h3>Links to masters</h3>
+      <h3>Network links to masters</h3>
       <div className={styles["rows"]}>
         {reports.map((report) => (
           <LinkReportLine key={`${report.master} ${report.address}`} report={report} />

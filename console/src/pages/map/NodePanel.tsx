@@ -2,10 +2,10 @@ import type { Node } from "~/api/types/cluster";
 import type { Inbound } from "~/api/types/vpn";
 import { purposeNames } from "~/forms/PurposeField";
 import { useStale } from "~/live/hooks";
+import { isEmulating } from "~/pages/instances/guest";
 import { useMap } from "~/topology/view/mapContext";
 import { masterState, nodeState, nodeWarnings } from "~/topology/view/nodeState";
 import { CopyButton } from "~/ui/Copy";
-import { isEmulating } from "~/pages/instances/guest";
 import { Fact, Facts } from "~/ui/Facts";
 import { Notice } from "~/ui/Notice";
 import { Dot, State } from "~/ui/State";
@@ -16,29 +16,26 @@ import { useNow } from "~/util/useNow";
 import { coefficient, sentence } from "~/util/words";
 import { NodeActions } from "./NodeActions";
 import { NodeCharts } from "./NodeCharts";
-import { NodeLinks } from "./NodeLinks";
 import { NodeClaims } from "./NodeClaims";
+import { NodeLinks } from "./NodeLinks";
 import { NodeWorkloads } from "./NodeWorkloads";
 import styles from "./panel.module.css";
 
 export function NodePanel(props: { node: Node; inbounds: readonly Inbound[] }) {
   const { node, inbounds } = props;
   const worker = node.roles.includes("worker");
-  const { word, tone } = (node.roles.includes("worker") ? nodeState : masterState)(
-    node,
-    useStale(),
-  );
+
   return (
     <>
       <h2 className={styles["title"]}>
         <span>{node.name}</span>
-        <State state={word} tone={tone} label={sentence(word)} pill />
+        <NodeCondition node={node} pill />
       </h2>
       <p className={styles["sub"]}>
         {node.roles.map(sentence).join(" and ")}
         {node.active ? ", active now" : ""}
       </p>
-      <Warnings node={node} />
+      <NodeWarnings node={node} />
       <NodeActions node={node} />
       <NodeCharts node={node.id} worker={worker} />
       <NodeLinks node={node.id} />
@@ -50,7 +47,13 @@ export function NodePanel(props: { node: Node; inbounds: readonly Inbound[] }) {
   );
 }
 
-function Warnings(props: { node: Node }) {
+export function NodeCondition({ node, pill }: { node: Node; pill?: boolean }) {
+  const stateOf = node.roles.includes("worker") ? nodeState : masterState;
+  const { word, tone } = stateOf(node, useStale());
+  return <State state={word} tone={tone} label={sentence(word)} pill={pill} />;
+}
+
+export function NodeWarnings(props: { node: Node }) {
   const { status, availability } = props.node;
   const warnings = nodeWarnings(props.node);
   const hasProblem = status.state !== "Ready" && Boolean(status.why);
@@ -77,7 +80,7 @@ function Warnings(props: { node: Node }) {
   );
 }
 
-function NodeFacts(props: { node: Node }) {
+export function NodeFacts(props: { node: Node }) {
   const { node } = props;
   const now = useNow();
   const link = node.links.reduce(
@@ -92,7 +95,7 @@ function NodeFacts(props: { node: Node }) {
           <span className={styles["mono"]}>{node.publicAddress}</span>
         </Fact>
         {link.address === node.publicAddress ? null : (
-          <Fact name="Link address">
+          <Fact name="Network link address">
             <span className={styles["mono"]}>{link.address}</span>
           </Fact>
         )}

@@ -19,7 +19,7 @@ export function NodeWorkloads(props: { node: Node }) {
     <section className={styles["section"]}>
       <h3>What happens to its workloads</h3>
       {data.items.map(({ kind, names, outcomes }) => (
-        <More key={kind} label={`${kind} (${names.length})`} wrong={false}>
+        <More key={kind} label={`${kind} (${names.length})`}>
           <p>{names.join(", ")}</p>
           <Facts>
             <Fact name="Agent restarts">{outcomes.agentRestart}</Fact>

@@ -1,55 +1,48 @@
 import { Network as NetworkIcon } from "lucide-react";
-import { apiPath } from "~/api/paths";
+import { sender } from "~/api/client";
+import { SELF, apiPath } from "~/api/paths";
 import type { Network } from "~/api/types/instance";
+import { FormDialog } from "~/forms/FormDialog";
+import { usePost } from "~/forms/useCreate";
+import { useForm } from "~/forms/useForm";
+import { type Closes, removeAtOnce } from "~/kinds/kind";
+import { kindPages } from "~/kinds/kindPages";
 import { useList } from "~/live/useList";
-import { TextField } from "~/ui/Field";
 import { plural } from "~/util/words";
-import { NewPart } from "~/pages/parts/NewPart";
-import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
-import styles from "~/pages/parts/Parts.module.css";
-
-const COLUMNS: readonly Column<Network>[] = [
-  { name: "Range", of: ({ range }) => <code>{range}</code> },
-  { name: "Instances", of: ({ instances }) => <Members instances={instances} /> },
-];
+import styles from "./Networks.module.css";
 
 /** Private networks of instances. */
-export default function NetworksPage() {
-  return (
-    <Parts
-      title="Networks"
-      pageIcon={NetworkIcon}
-      text="Private networks that connect instances across workers."
-      add="New network"
-      empty="Without one, instances reach each other by published ports only."
-      list={useList(apiPath("networks"))}
-      one={(id) => apiPath("networks/{network}", id)}
-      columns={COLUMNS}
-      form={NewNetwork}
-    />
-  );
-}
+export const { List, Item } = kindPages<Network>({
+  noun: "Network",
+  title: "Networks",
+  text: "Private networks that connect instances across workers.",
+  icon: NetworkIcon,
+  empty: "Without one, instances reach each other by published ports only.",
+  path: `${SELF}/networks`,
+  scope: "guests",
+  useList: () => useList(apiPath("networks")),
+  columns: [
+    { name: "Range", of: ({ range }) => <code>{range}</code> },
+    { name: "Instances", of: ({ instances }) => <Members instances={instances} /> },
+  ],
+  create: { label: "New network", form: NewNetwork },
+  actions: [removeAtOnce((id) => apiPath("networks/{network}", id))],
+});
 
-function NewNetwork(props: Ends) {
+function NewNetwork({ onClose }: Closes) {
+  const form = useForm("CreateNetworkRequest");
+  const action = usePost(sender("POST", apiPath("networks")), onClose);
   return (
-    <NewPart
-      {...props}
+    <FormDialog
       title="New network"
       submit="Create network"
-      placeholder="back"
-      path={apiPath("networks")}
-      field="range"
+      form={form}
+      action={action}
+      onClose={onClose}
     >
-      {(value) => (
-        <TextField
-          {...value}
-          label="Address range"
-          hint="Leave empty to pick an unused range."
-          placeholder="10.200.0.0/16"
-          optional
-        />
-      )}
-    </NewPart>
+      <form.Text name="name" label="Name" placeholder="back" />
+      <form.Text name="range" label="Address range" placeholder="10.200.0.0/16" optional help />
+    </FormDialog>
   );
 }
 

@@ -6,10 +6,11 @@ import { apiPath, linked } from "~/api/paths";
 import type { Operation } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
 import { LoginFields } from "~/forms/ConnectFields";
-import { loginAgain } from "~/forms/login";
+import { FormScope } from "~/forms/FormFrame";
 import { FormProblem } from "~/forms/FormProblem";
+import { loginAgain } from "~/forms/login";
 import { useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { useForm } from "~/forms/useForm";
 import { useLive } from "~/live/hooks";
 import { Button } from "~/ui/Button";
 import { DialogFooter } from "~/ui/Dialog";
@@ -23,11 +24,7 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
   const { item, onClose } = props;
   const { store } = useLive();
   const reason = useWriteReason("operation");
-  const [login, set] = useFields({
-    way: "password" as "password" | "key",
-    password: "",
-    privateKey: "",
-  });
+  const form = useForm("RetryOperationRequest", {}, { method: "password" });
   const [asking, setAsking] = useState(false);
   const send = (
     input: BodyOf<"operations/{operation}:retry", "POST"> | "cancel",
@@ -53,9 +50,7 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
     if (item.type !== NODE_CONNECT && item.type !== CLUSTER_CONNECT) {
       void action.run({});
     } else if (asking) {
-      const { way, password, privateKey } = login;
-      const secret = way === "password" ? { password } : { privateKey };
-      const server = loginAgain(item.parameters ?? {}, secret);
+      const server = loginAgain(item.parameters ?? {}, form.body().server ?? {});
       void action.run({ server });
     } else {
       // SSH credentials are not stored and may have been wrong, so ask for them again.
@@ -72,7 +67,11 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
       {asking || action.problem !== undefined ? (
         <div className={styles["retry"]}>
           <FieldStack>
-            {asking ? <LoginFields values={login} set={set} problem={action.problem} /> : null}
+            {asking ? (
+              <FormScope form={form} problem={action.problem}>
+                <LoginFields />
+              </FormScope>
+            ) : null}
             <FormProblem problem={action.problem} onAgain={() => void action.again()} />
           </FieldStack>
         </div>

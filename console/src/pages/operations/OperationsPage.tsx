@@ -69,7 +69,7 @@ function Row(props: { operation: Operation; onOpen(): void }) {
   return (
     <tr>
       <td>
-        <button type="button" className={t["nameButton"]} onClick={props.onOpen}>
+        <button type="button" className={t["nameButton"]} data-row-link onClick={props.onOpen}>
           {operationTitle(operation)}
         </button>
       </td>

@@ -3,17 +3,17 @@ import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { Panel } from "~/api/types/vpn";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError, useAction } from "~/forms/useAction";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
 import { matching } from "~/pages/users/bulk";
 import { BulkDialog } from "~/pages/users/BulkDialog";
-import { TextArea } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { Switch } from "~/ui/Switch";
 import { day } from "~/util/time";
 import { plural } from "~/util/words";
 
 interface Props {
-  panel: Panel;
+  item: Panel;
   onClose(): void;
 }
 
@@ -21,11 +21,11 @@ export function RetireLinks(props: Props) {
   return (
     <Retire
       {...props}
-      what="old links"
+      what="imported subscription URLs"
       action="retire-link"
       field="linkInUse"
-      using={props.panel.linksInUse}
-      effect="These users then need their Covey link to update their apps."
+      using={props.item.linksInUse}
+      effect="These users then need their Covey subscription URL to update their apps."
     />
   );
 }
@@ -37,8 +37,8 @@ export function RetireSecrets(props: Props) {
       what="imported secrets"
       action="retire-secrets"
       field="secretInUse"
-      using={props.panel.secretsInUse}
-      effect="Server lines from the panel stop working until the app updates its subscription."
+      using={props.item.secretsInUse}
+      effect="The panel's share links stop working until the app updates its subscription."
     />
   );
 }
@@ -47,17 +47,17 @@ function Retire(
   props: Props & { what: string; action: string; field: string; using: number; effect: string },
 ) {
   const [all, setAll] = useState(false);
-  const filter = `imported.panel=${props.panel.name.replaceAll(",", "\\,")}${all ? "" : `,imported.${props.field}=false`}`;
+  const filter = `imported.panel=${props.item.name.replaceAll(",", "\\,")}${all ? "" : `,imported.${props.field}=false`}`;
   return (
     <BulkDialog
-      title={`Retire the ${props.what} of ${props.panel.name}`}
+      title={`Retire the ${props.what} of ${props.item.name}`}
       reason={undefined}
       request={async () => ({ action: props.action, items: await matching(filter) })}
       onClose={props.onClose}
     >
       <Notice tone="warn">
         {props.effect} This cannot be undone. Covey knows only what was used since{" "}
-        {day(props.panel.createdAt)}.
+        {day(props.item.createdAt)}.
       </Notice>
       <Switch
         label={`Include those in use (${plural(props.using, "user")})`}
@@ -68,72 +68,46 @@ function Retire(
   );
 }
 
-export function EditPanel({ panel, onClose }: Props) {
-  const [enabled, setEnabled] = useState(panel.enabled);
-  const [urls, setUrls] = useState(panel.urls.join("\n"));
-  const [certificate, setCertificate] = useState("");
-  const [privateKey, setPrivateKey] = useState("");
+export function EditPanel({ item: panel, onClose }: Props) {
+  const form = useForm("PanelRequest", panel);
   const action = useAction(sender("PATCH", apiPath("panels/{panel}", panel.id)), onClose);
-  const save = () =>
-    void action.run({
-      enabled,
-      urls: urls.split(/\s+/).filter(Boolean),
-      certificate: certificate || undefined,
-      privateKey: privateKey || undefined,
-    });
+  const expiry = panel.certificateExpiresAt;
   return (
     <FormDialog
       title={`Edit ${panel.name}`}
       submit="Save"
+      form={form}
       action={action}
-      fields={["urls", "privateKey"]}
-      onSubmit={save}
       onClose={onClose}
     >
-      <Switch label="Answer old links" checked={enabled} onChange={setEnabled} />
-      <TextArea
-        label="Addresses"
-        hint="One a line, without the token."
-        value={urls}
-        onChange={setUrls}
-        error={fieldError(action.problem, "urls")}
-        mono
-      />
-      <TextArea
+      <form.Switch name="enabled" label="Answer imported subscription URLs" />
+      <form.Area name="urls" label="Addresses" hint="One a line, without the token." mono />
+      <form.Area
+        name="certificate"
         label="New certificate"
         hint={
-          panel.certificateExpiresAt
-            ? `In PEM. The present one ends on ${day(panel.certificateExpiresAt)}.`
-            : "In PEM. Without one, each node shows its own."
+          expiry
+            ? `In PEM. The current one expires on ${day(expiry)}.`
+            : "In PEM. Without one, each node presents its own certificate."
         }
-        value={certificate}
-        onChange={setCertificate}
         mono
       />
-      <TextArea
-        label="Its key"
-        value={privateKey}
-        onChange={setPrivateKey}
-        error={fieldError(action.problem, "privateKey")}
-        mono
-      />
+      <form.Area name="privateKey" label="Its key" mono />
     </FormDialog>
   );
 }
 
-export function DeletePanel({ panel, onClose }: Props) {
+export function DeletePanel({ item: panel, onClose }: Props) {
   const action = useAction(sender("DELETE", apiPath("panels/{panel}", panel.id)), onClose);
   return (
     <FormDialog
       title={`Delete ${panel.name}`}
       submit="Delete panel"
       action={action}
-      fields={[]}
-      onSubmit={() => void action.run(undefined)}
       onClose={onClose}
     >
       <Notice tone="warn">
-        The old links of {plural(panel.links, "user")} and the imported secrets of{" "}
+        The imported subscription URLs of {plural(panel.links, "user")} and the imported secrets of{" "}
         {plural(panel.secrets, "user")} stop working for good. Users, routes and inbounds stay.
       </Notice>
     </FormDialog>

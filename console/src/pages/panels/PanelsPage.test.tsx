@@ -1,6 +1,6 @@
 import { expect, row, test } from "~/test/app";
 
-test("old links are retired, and their panel is switched off and deleted", async ({
+test("imported subscription URLs are retired, and their panel is switched off and deleted", async ({
   page,
   enter,
   cluster,
@@ -18,15 +18,15 @@ test("old links are retired, and their panel is switched off and deleted", async
   };
   await page.getByRole("link", { name: "Panels" }).click();
   await expect(row(page, "old")).toContainText("0 of 1 in use");
-  await open("Retire old links…");
+  await open("Retire imported subscription URLs…");
   await page.getByRole("button", { name: "Preview" }).click();
   await page.getByRole("button", { name: "Change 1 user" }).click();
   await expect(row(page, "old")).toContainText("None leftNone left");
   await open("Edit…");
-  await page.getByRole("switch", { name: "Answer old links" }).click();
+  await page.getByRole("switch", { name: "Answer imported subscription URLs" }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await expect(row(page, "old")).toContainText("Switched off");
   await open("Delete…");
   await page.getByRole("button", { name: "Delete panel" }).click();
-  await expect(page.getByText("No panel imported")).toBeVisible();
+  await expect(page.getByText("No imported panel yet")).toBeVisible();
 });

@@ -1,98 +1,76 @@
-import { call } from "~/api/client";
+import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { UserPlan } from "~/api/schema";
+import { DATA_LIMIT, DAYS } from "~/forms/codecs";
 import { FormDialog } from "~/forms/FormDialog";
-import { TermFields } from "~/forms/TermFields";
-import { termsOf, termsBody, numberOf, numberText, DAY_SECONDS, TERM_FIELDS } from "~/forms/terms";
-import { useAction, fieldError } from "~/forms/useAction";
-import { useFields, notANumber } from "~/forms/useFields";
-import { limitOf, limitText, LIMIT_ERROR } from "~/forms/user";
-import { useItems } from "~/live/hooks";
-import type { Ends } from "~/pages/parts/Parts";
-import { CheckList, Check } from "~/ui/CheckList";
-import { TextField, FieldRow } from "~/ui/Field";
+import { RoutesField, TermFields } from "~/forms/TermFields";
+import { usePost } from "~/forms/useCreate";
+import { usePatch } from "~/forms/useEdit";
+import { useEditForm, useEnclosingForm, useForm } from "~/forms/useForm";
+import type { Closes } from "~/kinds/kind";
+import { FieldRow } from "~/ui/Field";
 
-/** Creates a plan, or edits the given one. */
-export function PlanForm(props: Ends & { plan?: UserPlan }) {
-  const { plan } = props;
-  const routes = useItems("routes").items;
-  const [values, set] = useFields({
-    name: plan?.name ?? "",
-    limit: limitText(plan?.dataLimitBytes ?? 0),
-    days: numberText(plan?.durationSeconds, DAY_SECONDS),
-    onHold: plan?.onHold ?? false,
-    routes: (plan?.routes ?? []) as readonly string[],
-    ...termsOf(plan),
-  });
-  const { limit, days, ...rest } = termsBody(values);
-  const body = {
-    ...rest,
-    name: values.name.trim(),
-    dataLimitBytes: limitOf(limit) ?? notANumber(limit),
-    durationSeconds: numberOf(days, DAY_SECONDS),
-  };
-  const action = useAction(
-    (sent: typeof body, requestId: string) =>
-      plan === undefined
-        ? call(apiPath("plans"), { method: "POST", body: sent, requestId })
-        : call(apiPath("plans/{userplan}", plan.id), {
-            method: "PATCH",
-            body: sent,
-            requestId,
-            ifMatch: plan.revision,
-          }),
-    props.onDone,
-  );
-  const { problem } = action;
+export function NewPlan({ onClose }: Closes) {
+  const form = useForm("CreatePlanRequest");
+  const action = usePost(sender("POST", apiPath("plans")), onClose);
   return (
     <FormDialog
-      title={plan ? `Edit ${plan.name}` : "New plan"}
-      description={
-        plan && "Its users change too, except for their own values and their expiry dates."
-      }
-      submit={plan ? "Save" : "Create plan"}
-      action={action}
       scope="other"
-      fields={["name", "dataLimitBytes", "durationSeconds", "onHold", "routes", ...TERM_FIELDS]}
-      onSubmit={() => void action.run(body)}
-      onClose={props.onClose}
+      title="New plan"
+      submit="Create plan"
+      form={form}
+      action={action}
+      onClose={onClose}
     >
-      <TextField
-        label="Name"
-        value={values.name}
-        onChange={set("name")}
-        error={fieldError(problem, "name")}
-      />
+      <PlanFields />
+    </FormDialog>
+  );
+}
+
+export function EditPlan({ item, onClose }: { item: UserPlan; onClose(): void }) {
+  const form = useEditForm("UpdatePlanRequest", item);
+  const edit = usePatch(item, apiPath("plans/{userplan}", item.id), onClose);
+  return (
+    <FormDialog
+      scope="other"
+      title={`Edit ${item.name}`}
+      description="Its users change too, except for their own values and their expiry dates."
+      submit="Save"
+      form={form}
+      action={edit}
+      onClose={onClose}
+    >
+      <PlanFields />
+    </FormDialog>
+  );
+}
+
+function PlanFields() {
+  const form = useEnclosingForm<"UpdatePlanRequest">();
+  return (
+    <>
+      <form.Text name="name" label="Name" />
       <FieldRow>
-        <TextField
+        <form.Text
+          name="dataLimitBytes"
           label="Data limit"
+          as={DATA_LIMIT}
           placeholder="No limit"
-          value={values.limit}
-          onChange={set("limit")}
-          error={fieldError(problem, "dataLimitBytes") && LIMIT_ERROR}
         />
-        <TextField
+        <form.Text
+          name="durationSeconds"
           label="Duration in days"
-          inputMode="numeric"
+          as={DAYS}
           placeholder="No limit"
-          value={values.days}
-          onChange={set("days")}
-          error={
-            fieldError(problem, "durationSeconds") ??
-            (fieldError(problem, "onHold") && "A hold needs a duration.")
-          }
         />
       </FieldRow>
-      <Check label="On hold until first use" checked={values.onHold} onChange={set("onHold")} />
-      <TermFields values={values} set={set} problem={problem} />
-      <CheckList
-        label="Routes"
-        all="All routes, later ones included"
-        items={routes.map((route) => ({ value: route.id, label: route.name }))}
-        chosen={values.routes}
-        onChange={set("routes")}
-        error={fieldError(problem, "routes")}
+      <form.Check
+        name="onHold"
+        label="On hold until first use"
+        error={form.error("onHold") && "A hold needs a duration."}
       />
-    </FormDialog>
+      <TermFields />
+      <RoutesField />
+    </>
   );
 }

@@ -1,41 +1,27 @@
 import { Tags } from "lucide-react";
-import { apiPath } from "~/api/paths";
+import { SELF, apiPath } from "~/api/paths";
 import type { UserPlan } from "~/api/schema";
-import { resetLabel, planSummary } from "~/forms/terms";
+import { planSummary, resetLabel } from "~/forms/terms";
+import { editAction, removeAtOnce } from "~/kinds/kind";
+import { kindPages } from "~/kinds/kindPages";
 import { useList } from "~/live/useList";
-import { Parts, type Column } from "~/pages/parts/Parts";
-import { PlanForm } from "./PlanForm";
+import { EditPlan, NewPlan } from "./PlanForm";
 
-const COLUMNS: readonly Column<UserPlan>[] = [
-  { name: "Includes", of: planSummary },
-  { name: "Reset", of: (plan) => resetLabel(plan.reset) },
-  { name: "Routes", of: (plan) => plan.routeNames.join(", ") || "All" },
-];
-
-function EditPlan(props: { item: UserPlan; onClose(): void }) {
-  const { again } = useList(apiPath("plans"));
-  const close = () => {
-    again();
-    props.onClose();
-  };
-  return <PlanForm plan={props.item} onClose={close} onDone={close} />;
-}
-
-export default function PlansPage() {
-  const list = useList(apiPath("plans"));
-  return (
-    <Parts
-      title="Plans"
-      pageIcon={Tags}
-      text="Named sets of data limit, reset, duration, routes and devices."
-      add="New plan"
-      empty="Give many users the same limits. Changing a plan changes its users."
-      list={list}
-      one={(id) => apiPath("plans/{userplan}", id)}
-      columns={COLUMNS}
-      form={PlanForm}
-      editor={EditPlan}
-      adminsOnly
-    />
-  );
-}
+export const { List, Item } = kindPages<UserPlan>({
+  noun: "Plan",
+  title: "Plans",
+  text: "Named sets of data limit, reset, duration, routes and devices.",
+  icon: Tags,
+  empty: "Give many users the same limits. Changing a plan changes its users.",
+  path: `${SELF}/plans`,
+  scope: "other",
+  useList: () => useList(apiPath("plans")),
+  columns: [
+    { name: "Includes", of: planSummary },
+    { name: "Reset", of: (plan) => resetLabel(plan.reset) },
+    { name: "Routes", of: (plan) => plan.routeNames.join(", ") || "All" },
+  ],
+  facts: [{ name: "Addresses at once", of: (plan) => plan.addressLimit || "No limit" }],
+  create: { label: "New plan", form: NewPlan },
+  actions: [editAction(EditPlan), removeAtOnce((id) => apiPath("plans/{userplan}", id))],
+});

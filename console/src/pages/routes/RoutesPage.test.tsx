@@ -1,4 +1,4 @@
-import { choose, expect, row, test } from "~/test/app";
+import { choose, edit, expect, row, test } from "~/test/app";
 
 test("a route is created, renamed and deleted", async ({ page, enter }) => {
   await enter("/clusters/self/routes");
@@ -7,7 +7,7 @@ test("a route is created, renamed and deleted", async ({ page, enter }) => {
   await choose(page, "Balancing", "Round-robin");
   await page.getByRole("button", { name: "Create route" }).click();
   await expect(row(page, "Asia")).toContainText("Empty: users do not see it");
-  await page.getByRole("button", { name: "Asia", exact: true }).click();
+  await edit(page, "Asia");
   await page.getByLabel("Name").fill("Far East");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(row(page, "Far East")).toBeVisible();
@@ -23,7 +23,7 @@ test("a conflicting edit can be saved without losing the other change", async ({
   cluster,
 }) => {
   await enter("/clusters/self/routes");
-  await page.getByRole("button", { name: "Europe", exact: true }).click();
+  await edit(page, "Europe");
   await choose(page, "Balancing", "Round-robin");
   await cluster.api("PATCH", "routes/Europe", { name: "Old World" });
   await expect(page.getByText("Edit Old World")).toBeVisible();
@@ -42,11 +42,11 @@ test("a split list is created, edited and used by a route", async ({ page, enter
   await expect(page.getByLabel("Domains")).toHaveAccessibleDescription(/such as example.org/);
   await page.getByLabel("Domains").fill("bank.example");
   await page.getByRole("button", { name: "Create list" }).click();
-  await page.getByRole("button", { name: "Banks", exact: true }).click();
+  await page.getByRole("button", { name: "Edit Banks", exact: true }).click();
   await page.getByLabel("Networks").fill("11.0.0.0/8, 12.0.0.1");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(row(page, "Banks")).toContainText("3");
-  await page.getByRole("button", { name: "Europe", exact: true }).click();
+  await edit(page, "Europe");
   await choose(page, "Through the VPN", "All but a list");
   await expect(page.getByText("Not every app obeys this.")).toBeVisible();
   await page.getByRole("button", { name: "Save" }).click();

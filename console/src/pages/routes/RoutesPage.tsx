@@ -1,162 +1,98 @@
-import { EllipsisVertical, Pencil, Plus, Split, Trash2, Waypoints } from "lucide-react";
+import { Pencil, Plus, Split, Trash2, Waypoints } from "lucide-react";
 import { useMemo } from "react";
 import { Link } from "react-router";
-import { useDialog } from "~/app/useDialog";
-import { useWriteReason } from "~/app/useWriteReason";
+import { SELF } from "~/api/paths";
+import type { Route } from "~/api/types/vpn";
+import type { ListedKind } from "~/kinds/kind";
+import { KindList } from "~/kinds/KindList";
+import { itemPage } from "~/kinds/kindPages";
 import { useItem, useItems } from "~/live/hooks";
+import { useStreamed } from "~/live/useList";
+import { InboundsOf } from "~/pages/inbounds/InboundsPage";
 import { type RouteItem, topologyOf } from "~/topology/model/graph";
 import { colourVar } from "~/topology/view/colours";
 import { useOnline } from "~/topology/view/useOnline";
-import { Button } from "~/ui/Button";
-import { Empty } from "~/ui/Empty";
-import { IconButton } from "~/ui/IconButton";
-import { Menu, MenuItem } from "~/ui/Menu";
-import { Page } from "~/ui/Page";
-import { Skeleton } from "~/ui/Skeleton";
-import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
+import { tableStyles as t } from "~/ui/Table";
 import { sentence } from "~/util/words";
 import styles from "./RoutesPage.module.css";
 import { SplitLists } from "./SplitLists";
 
-export default function RoutesPage() {
-  const routes = useItems("routes");
-  const inbounds = useItems("inbounds");
-  const { show } = useDialog();
-  const reason = useWriteReason("topology");
-  const items = useMemo(
-    () => topologyOf([], inbounds.items, routes.items).routes,
-    [inbounds.items, routes.items],
-  );
-  const create = (
-    <Button
-      look="primary"
-      icon={<Plus size={15} />}
-      reason={reason}
-      onClick={() => show("new-route")}
-    >
-      New route
-    </Button>
+type Props = { item: Route };
+
+const ROUTES: ListedKind<Route> = {
+  noun: "Route",
+  title: "Routes",
+  text: "Pools of inbounds: each is one line in the user's app.",
+  icon: Split,
+  empty:
+    "A route is what users choose in their app. Make one, then drag inbounds onto it on the map.",
+  path: `${SELF}/routes`,
+  scope: "topology",
+  useList: () => useStreamed("routes"),
+  Mark: RouteMark,
+  columns: [
+    { name: "Balancing", of: (route) => sentence(route.algorithm) },
+    { name: "Through the VPN", of: (route) => <Tunnelled item={route} /> },
+    { name: "Inbounds", of: (route) => <InboundNames item={route} />, width: "grow" },
+    { name: "Live", of: (route) => <LiveCount item={route} /> },
+    { name: "Online", of: (route) => <Online item={route} /> },
+  ],
+  create: { label: "New route", dialog: "new-route" },
+  actions: [
+    { label: "Edit…", icon: Pencil, dialog: "edit-route" },
+    { label: "Add a fallback…", icon: Plus, dialog: "add-fallback" },
+    { label: "Delete…", icon: Trash2, danger: true, dialog: "delete-route" },
+  ],
+  Details: ({ item }) => <InboundsOf route={item.id} />,
+};
+
+export const Item = itemPage(ROUTES);
+
+export function List() {
+  const toMap = (
+    <Link to={SELF} className={styles["toMap"]}>
+      <Waypoints size={14} aria-hidden /> Drag inbounds between routes on the map
+    </Link>
   );
   return (
-    <Page
-      title="Routes"
-      text="Pools of inbounds: each is one line in the user's app."
-      actions={create}
-    >
-      {!routes.synced ? <Skeleton rows={3} /> : null}
-      {routes.synced && items.length === 0 ? (
-        <Empty title="No route yet" icon={<Split size={18} />} action={create}>
-          A route is what users choose in their app. Make one, then drag inbounds onto it on the
-          map.
-        </Empty>
-      ) : null}
-      {items.length > 0 ? (
-        <TableFrame
-          label="Routes"
-          footer={
-            <Link to="/clusters/self" className={styles["toMap"]}>
-              <Waypoints size={14} aria-hidden /> Drag inbounds between routes on the map
-            </Link>
-          }
-        >
-          <Head
-            columns={[
-              "Name",
-              "Balancing",
-              "Through the VPN",
-              "Inbounds",
-              "Live",
-              "Online",
-              { name: "Actions", hidden: true },
-            ]}
-          />
-          <tbody>
-            {items.map((item) => (
-              <Row key={item.route.id} item={item} reason={reason} onShow={show} />
-            ))}
-          </tbody>
-        </TableFrame>
-      ) : null}
+    <KindList kind={ROUTES} footer={toMap}>
       <SplitLists />
-    </Page>
+    </KindList>
   );
 }
 
-function Row(props: {
-  item: RouteItem;
-  reason: string | undefined;
-  onShow: ReturnType<typeof useDialog>["show"];
-}) {
-  const { item, reason, onShow } = props;
-  const { route } = item;
-  const list = useItem("split-lists", route.splitList);
-  const online = useOnline(item.inbounds);
+/** A route as the map has it, with its colour and its inbounds. */
+function useOnMap(route: Route): Pick<RouteItem, "colour" | "inbounds" | "live"> {
+  const inbounds = useItems("inbounds").items;
+  const routes = useItems("routes").items;
+  const all = useMemo(() => topologyOf([], inbounds, routes).routes, [inbounds, routes]);
+  return all.find((each) => each.route.id === route.id) ?? { colour: 0, inbounds: [], live: 0 };
+}
+
+function RouteMark({ item }: Props) {
+  const background = colourVar(useOnMap(item).colour);
+  return <span className={styles["mark"]} style={{ background }} aria-hidden />;
+}
+
+function Tunnelled({ item }: Props) {
+  const list = useItem("split-lists", item.splitList);
+  return list ? `${item.split === "only" ? "Only" : "All but"} ${list.name}` : "Everything";
+}
+
+function InboundNames({ item }: Props) {
+  const names = useOnMap(item).inbounds.map(({ name }) => name);
+  return names.join(", ") || <span className={t["muted"]}>Empty: users do not see it</span>;
+}
+
+function LiveCount({ item }: Props) {
+  const { live, inbounds } = useOnMap(item);
   return (
-    <tr>
-      <td>
-        <span className={styles["name"]}>
-          <span
-            className={styles["mark"]}
-            style={{ background: colourVar(item.colour) }}
-            aria-hidden
-          />
-          <button
-            type="button"
-            className={t["nameButton"]}
-            onClick={() => onShow("edit-route", route.id)}
-          >
-            {route.name}
-          </button>
-        </span>
-      </td>
-      <td data-label="Balancing">{sentence(route.algorithm)}</td>
-      <td data-label="Through the VPN">
-        {list ? `${route.split === "only" ? "Only" : "All but"} ${list.name}` : "Everything"}
-      </td>
-      <td data-label="Inbounds" className={t["grow"]}>
-        {item.inbounds.length === 0 ? (
-          <span className={t["muted"]}>Empty: users do not see it</span>
-        ) : (
-          item.inbounds.map((i) => i.name).join(", ")
-        )}
-      </td>
-      <td
-        data-label="Live"
-        className={item.live < item.inbounds.length ? styles["warn"] : undefined}
-      >
-        {item.live} of {item.inbounds.length}
-      </td>
-      <td data-label="Online">{online.toLocaleString("en")}</td>
-      <td className={t["actions"]}>
-        <Menu
-          trigger={
-            <IconButton name={`Actions for ${route.name}`} icon={<EllipsisVertical size={15} />} />
-          }
-        >
-          <MenuItem
-            icon={<Pencil size={14} />}
-            reason={reason}
-            onSelect={() => onShow("edit-route", route.id)}
-          >
-            Edit…
-          </MenuItem>
-          <MenuItem
-            icon={<Plus size={14} />}
-            reason={reason}
-            onSelect={() => onShow("add-fallback", route.id)}
-          >
-            Add a fallback…
-          </MenuItem>
-          <MenuItem
-            icon={<Trash2 size={14} />}
-            danger
-            reason={reason}
-            onSelect={() => onShow("delete-route", route.id)}
-          >
-            Delete…
-          </MenuItem>
-        </Menu>
-      </td>
-    </tr>
+    <span className={live < inbounds.length ? styles["warn"] : undefined}>
+      {live} of {inbounds.length}
+    </span>
   );
+}
+
+function Online({ item }: Props) {
+  return useOnline(useOnMap(item).inbounds).toLocaleString("en");
 }

@@ -1,140 +1,71 @@
-import { useState } from "react";
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
-import type { ApiProblem } from "~/api/problem";
 import type { SplitList } from "~/api/types/vpn";
+import { listOf } from "~/forms/codecs";
 import { FormDialog } from "~/forms/FormDialog";
 import { QuickPicks } from "~/forms/QuickPicks";
-import { fieldError } from "~/forms/useAction";
 import { useCreate } from "~/forms/useCreate";
 import { useEdit } from "~/forms/useEdit";
-import { changed, useFields } from "~/forms/useFields";
-import { FieldRow, TextArea, TextField } from "~/ui/Field";
-
-const EMPTY = {
-  name: "",
-  domains: "",
-  networks: "",
-  countries: "",
-  sources: "",
-  refreshMinutes: "1440",
-};
-type Values = typeof EMPTY;
+import { useEditForm, useEnclosingForm, useForm } from "~/forms/useForm";
+import { FieldRow } from "~/ui/Field";
 
 const IPVERSE =
   "https://raw.githubusercontent.com/ipverse/country-ip-blocks/master/country/{country}";
+const COUNTRY_SETS = [`${IPVERSE}/ipv4-aggregated.txt`, `${IPVERSE}/ipv6-aggregated.txt`];
 
-const entries = (text: string) => text.split(/[\s,]+/).filter(Boolean);
-
-function request(values: Values) {
-  return {
-    name: values.name.trim(),
-    domains: entries(values.domains),
-    networks: entries(values.networks),
-    countries: entries(values.countries),
-    sources: values.sources.split(/\s+/).filter(Boolean),
-    refreshMinutes: Number(values.refreshMinutes) || 0,
-  };
-}
-
-export function NewSplitList(props: { onClose(): void }) {
-  const [values, set] = useFields(EMPTY);
-  const action = useCreate("split-lists", sender("POST", apiPath("split-lists")), props.onClose);
+export function NewSplitList({ onClose }: { onClose(): void }) {
+  const form = useForm("CreateSplitListRequest");
+  const action = useCreate("split-lists", sender("POST", apiPath("split-lists")), onClose);
   return (
     <FormDialog
       title="New split list"
       submit="Create list"
+      form={form}
       action={action}
-      fields={Object.keys(EMPTY)}
-      onSubmit={() => void action.run(request(values))}
-      onClose={props.onClose}
+      onClose={onClose}
     >
-      <Fields values={values} set={set} problem={action.problem} />
+      <SplitListFields />
     </FormDialog>
   );
 }
 
 export function EditSplitList({ item, onClose }: { item: SplitList; onClose(): void }) {
-  const [before] = useState(() => ({
-    name: item.name,
-    domains: item.domains.join("\n"),
-    networks: item.networks.join("\n"),
-    countries: item.countries.join(", "),
-    sources: item.sources.join("\n"),
-    refreshMinutes: String(item.refreshMinutes),
-  }));
-  const [values, set] = useFields(before);
+  const form = useEditForm("UpdateSplitListRequest", item);
   const edit = useEdit("split-lists", item, apiPath("split-lists/{splitlist}", item.id), onClose);
   return (
     <FormDialog
       scope="other"
       title={`Edit ${item.name}`}
       submit="Save"
-      action={edit.action}
-      fields={Object.keys(EMPTY)}
-      onSubmit={() => edit.save(changed(request(before), request(values)))}
-      onOverwrite={edit.overwrite}
+      form={form}
+      action={edit}
       onClose={onClose}
     >
-      <Fields values={values} set={set} problem={edit.action.problem} />
+      <SplitListFields />
     </FormDialog>
   );
 }
 
-function Fields(props: {
-  values: Values;
-  set(name: keyof Values): (value: string) => void;
-  problem: ApiProblem | undefined;
-}) {
-  const field = (name: keyof Values) => ({
-    value: props.values[name],
-    onChange: props.set(name),
-    error: fieldError(props.problem, name),
-  });
-  const withCountries =
-    `${props.values.sources}\n${IPVERSE}/ipv4-aggregated.txt\n${IPVERSE}/ipv6-aggregated.txt`.trim();
+function SplitListFields() {
+  const form = useEnclosingForm<"UpdateSplitListRequest">();
+  const picks = [
+    { label: "Add ipverse's country sets", value: [...form.values.sources, ...COUNTRY_SETS] },
+    { label: "None", value: [] },
+  ];
   return (
     <>
-      <TextField label="Name" placeholder="Domestic sites" {...field("name")} />
+      <form.Text name="name" label="Name" placeholder="Domestic sites" />
       <FieldRow>
-        <TextArea
-          label="Domains"
-          hint="Each includes its subdomains."
-          optional
-          mono
-          {...field("domains")}
-        />
-        <TextArea
-          label="Networks"
-          hint="Such as 203.0.113.0/24."
-          optional
-          mono
-          {...field("networks")}
-        />
+        <form.Area name="domains" label="Domains" optional mono help />
+        <form.Area name="networks" label="Networks" optional mono help />
       </FieldRow>
       <div>
-        <TextArea
-          label="Sources"
-          hint="URLs of text files with one domain or network on each line. {country} stands for each of the countries."
-          optional
-          mono
-          {...field("sources")}
-        />
-        <QuickPicks
-          label="Sources"
-          picks={[{ label: "Add ipverse's country sets", value: withCountries }]}
-          none="None"
-          onPick={props.set("sources")}
-        />
+        <form.Area name="sources" label="Sources" as={listOf("\n", /\s+/)} optional mono help />
+        <QuickPicks label="Sources" picks={picks} onPick={(urls) => form.set("sources", urls)} />
       </div>
       <FieldRow>
-        <TextField label="Countries" placeholder="de, at" optional {...field("countries")} />
-        <TextField
-          label="Download every"
-          suffix="minutes"
-          inputMode="numeric"
-          {...field("refreshMinutes")}
-        />
+        <form.Text name="countries" label="Countries" placeholder="de, at" optional help />
+        <form.Text name="refreshMinutes" label="Download every" suffix="minutes" />
       </FieldRow>
     </>
   );

@@ -1,43 +1,47 @@
 import { RefreshCw } from "lucide-react";
 import { call } from "~/api/client";
-import { apiPath } from "~/api/paths";
+import { SELF, apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { SplitList } from "~/api/types/vpn";
 import { useWriteReason } from "~/app/useWriteReason";
+import { editAction, removeAtOnce } from "~/kinds/kind";
+import { kindPages } from "~/kinds/kindPages";
 import { useStreamed } from "~/live/useList";
-import { type Column, Parts } from "~/pages/parts/Parts";
 import { IconButton } from "~/ui/IconButton";
 import { warn } from "~/ui/toasts";
 import { exact } from "~/util/time";
 import styles from "./RoutesPage.module.css";
 import { EditSplitList, NewSplitList } from "./SplitListForm";
 
-const COLUMNS: readonly Column<SplitList>[] = [
-  { name: "Entries", of: (list) => list.entries.toLocaleString("en") },
-  { name: "Countries", of: (list) => list.countries.join(", ").toUpperCase() || "–" },
-  {
-    name: "Downloaded",
-    of: (list) => (list.sources.length === 0 ? "No sources" : <Downloaded list={list} />),
-  },
-];
-
-/** Lists the destinations that routes and inbounds use for split tunnelling. */
-export function SplitLists() {
-  return (
-    <Parts
-      title="Split lists"
-      text="Sites that bypass the VPN, or that alone use it. Choose a list in a route or an inbound."
-      add="New split list"
-      empty="There is none yet. All internet traffic goes through the VPN."
-      adminsOnly
-      list={useStreamed("split-lists")}
-      one={(id) => apiPath("split-lists/{splitlist}", id)}
-      columns={COLUMNS}
-      form={NewSplitList}
-      editor={EditSplitList}
-    />
-  );
-}
+/** The destinations that routes and inbounds use for split tunnelling. */
+export const { List: SplitLists, Item } = kindPages<SplitList>({
+  noun: "Split list",
+  title: "Split lists",
+  text: "Sites that bypass the VPN, or that alone use it. Choose a list in a route or an inbound.",
+  empty: "There is none yet. All internet traffic goes through the VPN.",
+  path: `${SELF}/routes/split-lists`,
+  home: `${SELF}/routes`,
+  scope: "other",
+  useList: () => useStreamed("split-lists"),
+  columns: [
+    { name: "Entries", of: (list) => list.entries.toLocaleString("en") },
+    { name: "Countries", of: (list) => list.countries.join(", ").toUpperCase() || "–" },
+    {
+      name: "Downloaded",
+      of: (list) => (list.sources.length === 0 ? "No sources" : <Downloaded list={list} />),
+    },
+  ],
+  facts: [
+    { name: "Domains", of: (list) => list.domains.join(", ") },
+    { name: "Networks", of: (list) => list.networks.join(", ") },
+    { name: "Sources", of: (list) => list.sources.join(", ") },
+  ],
+  create: { label: "New split list", form: NewSplitList },
+  actions: [
+    editAction(EditSplitList),
+    removeAtOnce((id) => apiPath("split-lists/{splitlist}", id)),
+  ],
+});
 
 function Downloaded({ list }: { list: SplitList }) {
   const { downloadedAt, error, skippedLines, runningInEpoch } = list.status;

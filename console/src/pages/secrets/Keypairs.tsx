@@ -1,37 +1,42 @@
-import { apiPath } from "~/api/paths";
+import { sender } from "~/api/client";
+import { SELF, apiPath } from "~/api/paths";
 import type { Keypair } from "~/api/types/instance";
+import { TRIMMED } from "~/forms/codecs";
+import { FormDialog } from "~/forms/FormDialog";
+import { usePost } from "~/forms/useCreate";
+import { useForm } from "~/forms/useForm";
+import { type Closes, removeAtOnce } from "~/kinds/kind";
+import { kindPages } from "~/kinds/kindPages";
 import { useList } from "~/live/useList";
-import { TextArea } from "~/ui/Field";
-import { NewPart } from "~/pages/parts/NewPart";
-import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
-import styles from "~/pages/parts/Parts.module.css";
+import { CopyLine } from "~/ui/Copy";
+import styles from "./Keypairs.module.css";
 
-const COLUMNS: readonly Column<Keypair>[] = [
-  {
-    name: "Public key",
-    of: ({ publicKey }) => (
-      <code className={styles["key"]} title={publicKey}>
-        {shortened(publicKey)}
-      </code>
-    ),
-  },
-];
-
-/** Lists the SSH public keys for instances. */
-export function Keypairs() {
-  return (
-    <Parts
-      title="Keypairs"
-      text="SSH public keys for logging in to instances."
-      add="New keypair"
-      empty="There is none yet. Nobody can log in to an instance by SSH."
-      list={useList(apiPath("keypairs"))}
-      one={(id) => apiPath("keypairs/{keypair}", id)}
-      columns={COLUMNS}
-      form={NewKeypair}
-    />
-  );
-}
+/** The SSH public keys for instances. */
+export const { List: Keypairs, Item } = kindPages<Keypair>({
+  noun: "Keypair",
+  title: "Keypairs",
+  text: "SSH public keys for logging in to instances.",
+  empty: "There is none yet. Nobody can log in to an instance by SSH.",
+  path: `${SELF}/secrets/keypairs`,
+  home: `${SELF}/secrets`,
+  scope: "guests",
+  useList: () => useList(apiPath("keypairs")),
+  columns: [
+    {
+      name: "Public key",
+      of: ({ publicKey }) => (
+        <code className={styles["key"]} title={publicKey}>
+          {shortened(publicKey)}
+        </code>
+      ),
+    },
+  ],
+  facts: [
+    { name: "Whole key", of: (key) => <CopyLine name="Copy key" text={key.publicKey} wrap /> },
+  ],
+  create: { label: "New keypair", form: NewKeypair },
+  actions: [removeAtOnce((id) => apiPath("keypairs/{keypair}", id))],
+});
 
 /** Abbreviates a public key: "ssh-ed25519 …q7Xk2bVw9dRe anna@laptop". */
 function shortened(line: string): string {
@@ -39,25 +44,26 @@ function shortened(line: string): string {
   return [type, `…${key.slice(-12)}`, ...comment].join(" ");
 }
 
-function NewKeypair(props: Ends) {
+function NewKeypair({ onClose }: Closes) {
+  const form = useForm("CreateKeypairRequest");
+  const action = usePost(sender("POST", apiPath("keypairs")), onClose);
   return (
-    <NewPart
-      {...props}
+    <FormDialog
       title="New keypair"
       submit="Create keypair"
-      placeholder="anna"
-      path={apiPath("keypairs")}
-      field="publicKey"
+      form={form}
+      action={action}
+      onClose={onClose}
     >
-      {(value) => (
-        <TextArea
-          {...value}
-          label="Public key"
-          hint="The contents of a .pub file from ssh-keygen."
-          placeholder="ssh-ed25519 AAAA… anna@laptop"
-          mono
-        />
-      )}
-    </NewPart>
+      <form.Text name="name" label="Name" placeholder="anna" />
+      <form.Area
+        name="publicKey"
+        label="Public key"
+        as={TRIMMED}
+        hint="The contents of a .pub file from ssh-keygen."
+        placeholder="ssh-ed25519 AAAA… anna@laptop"
+        mono
+      />
+    </FormDialog>
   );
 }

@@ -1,62 +1,35 @@
-import { useCallback, useState } from "react";
 import { call, sender } from "~/api/client";
-import { apiPath } from "~/api/paths";
+import { SELF, apiPath } from "~/api/paths";
 import type { Secret } from "~/api/types/instance";
-import { useWriteReason } from "~/app/useWriteReason";
+import { type Codec, VERBATIM } from "~/forms/codecs";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError, useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { useAction } from "~/forms/useAction";
+import { usePost } from "~/forms/useCreate";
+import { useEnclosingForm, useForm } from "~/forms/useForm";
+import { type Closes, editAction, removeAction } from "~/kinds/kind";
+import { kindPages } from "~/kinds/kindPages";
 import { useList } from "~/live/useList";
-import { Button } from "~/ui/Button";
-import { Check } from "~/ui/CheckList";
-import { TextArea, TextField } from "~/ui/Field";
 import { showToast } from "~/ui/toasts";
-import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
+import { exact } from "~/util/time";
 
-/** Lists the secrets, and creates, changes and deletes them. No value is ever shown. */
-export function Secrets() {
-  const list = useList(apiPath("secrets"));
-  const reason = useWriteReason("guests");
-  const [changing, setChanging] = useState<Secret>();
-  const columns: readonly Column<Secret>[] = [
+/** The secrets of instances. No value is ever shown. */
+export const { List: Secrets, Item } = kindPages<Secret>({
+  noun: "Secret",
+  title: "Secrets",
+  text: "Passwords, keys and registry logins. Their values are never shown again.",
+  empty: "There is none yet. Containers get secrets as variables or files.",
+  path: `${SELF}/secrets`,
+  scope: "guests",
+  useList: () => useList(apiPath("secrets")),
+  columns: [
     { name: "Used by", of: usersOf },
     { name: "Registry user", of: ({ user }) => user || "None" },
     { name: "Version", of: ({ version }) => version },
-    valueColumn(reason, setChanging),
-  ];
-  const onClose = () => setChanging(undefined);
-  const onDone = () => {
-    onClose();
-    list.again();
-  };
-  return (
-    <>
-      <Parts
-        title="Secrets"
-        text="Passwords, keys and registry logins. Their values are never shown again."
-        add="New secret"
-        empty="There is none yet. Containers get secrets as variables or files."
-        list={list}
-        one={(id) => apiPath("secrets/{secret}", id)}
-        columns={columns}
-        form={NewSecret}
-        removal={DeleteSecret}
-      />
-      {changing ? <ChangeSecret item={changing} onClose={onClose} onDone={onDone} /> : null}
-    </>
-  );
-}
-
-function valueColumn(reason: string | undefined, change: (secret: Secret) => void): Column<Secret> {
-  return {
-    name: "Value",
-    of: (secret) => (
-      <Button reason={reason} onClick={() => change(secret)}>
-        Change…
-      </Button>
-    ),
-  };
-}
+  ],
+  facts: [{ name: "Changed", of: ({ changedAt }) => exact(changedAt) }],
+  create: { label: "New secret", form: NewSecret },
+  actions: [{ ...editAction(ChangeSecret), label: "Change…" }, removeAction(DeleteSecret)],
+});
 
 function usersOf({ usedBy }: Secret): string {
   const users = usedBy.map(
@@ -65,100 +38,54 @@ function usersOf({ usedBy }: Secret): string {
   return users.join(", ") || "Nothing";
 }
 
-const EMPTY = { name: "", value: "", user: "", generate: false };
-
 /** As on the command line, a value of one line loses the line break that was copied with it. */
-const cleaned = (value: string) => value.replace(/^([^\n]*)\n$/, "$1");
+const VALUE: Codec<string> = { ...VERBATIM, parse: (text) => text.replace(/^([^\n]*)\n$/, "$1") };
 
-function ValueFields(props: {
-  fields: typeof EMPTY;
-  set<K extends keyof typeof EMPTY>(name: K): (value: (typeof EMPTY)[K]) => void;
-  error: string | undefined;
-}) {
-  const { fields, set } = props;
+function ValueFields() {
+  const form = useEnclosingForm<"CreateSecretRequest">();
   return (
     <>
-      <Check label="Generate at random" checked={fields.generate} onChange={set("generate")} />
-      {fields.generate ? null : (
-        <TextArea
-          label="Value"
-          hint="It is never shown again."
-          mono
-          value={fields.value}
-          onChange={set("value")}
-          error={props.error}
-        />
-      )}
+      <form.Check name="generate" label="Generate at random" />
+      {form.values.generate ? null : <form.Area name="value" label="Value" as={VALUE} help mono />}
     </>
   );
 }
 
-function NewSecret(props: Ends) {
-  const { onDone } = props;
-  const [fields, set] = useFields(EMPTY);
-  const done = useCallback(
-    (made: Secret) => {
-      showToast(`${made.name} is created`);
-      onDone();
-    },
-    [onDone],
-  );
-  const action = useAction(sender("POST", apiPath("secrets")), done);
-  const value = fields.generate ? { generate: true } : { value: cleaned(fields.value) };
+function NewSecret({ onClose }: Closes) {
+  const form = useForm("CreateSecretRequest");
+  const action = usePost(sender("POST", apiPath("secrets")), onClose);
   return (
     <FormDialog
       title="New secret"
       submit="Create secret"
+      form={form}
       action={action}
-      fields={["name", "value", "user"]}
-      onSubmit={() =>
-        void action.run({ name: fields.name.trim(), user: fields.user.trim(), ...value })
-      }
-      onClose={props.onClose}
+      onClose={onClose}
     >
-      <TextField
-        label="Name"
-        placeholder="db-password"
-        value={fields.name}
-        onChange={set("name")}
-        error={fieldError(action.problem, "name")}
-      />
-      <ValueFields fields={fields} set={set} error={fieldError(action.problem, "value")} />
-      <TextField
-        label="Registry user"
-        optional
-        hint="Only if the value is a registry's password or token."
-        autoCapitalize="none"
-        value={fields.user}
-        onChange={set("user")}
-        error={fieldError(action.problem, "user")}
-      />
+      <form.Text name="name" label="Name" placeholder="db-password" />
+      <ValueFields />
+      <form.Text name="user" label="Registry user" optional autoCapitalize="none" help />
     </FormDialog>
   );
 }
 
-function ChangeSecret(props: Ends & { item: Secret }) {
-  const { item, onDone } = props;
-  const [fields, set] = useFields(EMPTY);
-  const send = useCallback(
-    ({ generate, value }: typeof EMPTY, requestId: string) =>
+function ChangeSecret({ item, onClose }: Closes & { item: Secret }) {
+  const form = useForm("CreateSecretRequest");
+  const { generate, value } = form.values;
+  const action = useAction(
+    (_: object, requestId) =>
       generate
         ? call(apiPath("secrets/{secret}:rotate", item.id), { method: "POST", requestId })
         : call(apiPath("secrets/{secret}", item.id), {
             method: "PATCH",
-            body: { value: cleaned(value) },
+            body: { value },
             requestId,
           }),
-    [item.id],
-  );
-  const done = useCallback(
-    ({ name, version }: Secret) => {
+    ({ name, version }) => {
       showToast(`${name} ${version === item.version ? "already has this" : "has a new"} value`);
-      onDone();
+      onClose();
     },
-    [item.version, onDone],
   );
-  const action = useAction(send, done);
   const effects = item.usedBy.map(({ kind, name }) =>
     kind === "cluster" ? `Cluster ${name} rolls out.` : `Instance ${name} restarts.`,
   );
@@ -167,36 +94,24 @@ function ChangeSecret(props: Ends & { item: Secret }) {
       title={`Change secret ${item.name}`}
       description={effects.join(" ") || "No instance uses it."}
       submit="Change secret"
+      form={form}
       action={action}
-      fields={["value"]}
-      onSubmit={() => void action.run(fields)}
-      onClose={props.onClose}
+      onClose={onClose}
     >
-      <ValueFields fields={fields} set={set} error={fieldError(action.problem, "value")} />
+      <ValueFields />
     </FormDialog>
   );
 }
 
-function DeleteSecret(props: { item: Secret; onClose(): void }) {
-  const { item, onClose } = props;
-  const { again } = useList(apiPath("secrets"));
-  const action = useAction(
-    (id: string, requestId: string) =>
-      call(apiPath("secrets/{secret}", id), { method: "DELETE", requestId }),
-    () => {
-      onClose();
-      again();
-    },
-  );
+function DeleteSecret({ item, onClose }: Closes & { item: Secret }) {
+  const action = useAction(sender("DELETE", apiPath("secrets/{secret}", item.id)), onClose);
   return (
     <FormDialog
       title={`Delete secret ${item.name}`}
       submit="Delete secret"
       action={action}
-      fields={[]}
       reason={item.usedBy.length === 0 ? undefined : `It is in use by ${usersOf(item)}.`}
-      onSubmit={() => void action.run(item.id)}
-      onClose={props.onClose}
+      onClose={onClose}
     >
       <p>Its value cannot be recovered.</p>
     </FormDialog>

@@ -3,12 +3,11 @@ import { callUnchecked } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError, useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
 import { useItems } from "~/live/hooks";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
-import { TextField } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
 import { showToast } from "~/ui/toasts";
@@ -76,13 +75,11 @@ function AddressForm(props: {
   onClose(): void;
 }) {
   const { kind, saved, onClose } = props;
-  const [values, set] = useFields(
-    Object.fromEntries(kind.fields.map(({ name }) => [name, String(saved?.[name] ?? "")])),
-  );
+  const form = useForm(kind.request, saved);
   const reason = useWriteReason();
   const action = useAction(
     // AddressKind ties the names of the fields to the path.
-    (body: Record<string, unknown> | undefined, requestId: string) =>
+    (body: object | undefined, requestId: string) =>
       callUnchecked(apiPath(`address/${kind.path}`), {
         method: body ? "PUT" : "DELETE",
         body,
@@ -94,21 +91,13 @@ function AddressForm(props: {
     },
   );
 
-  function submit() {
-    const given = kind.fields.map(({ name, type, optional }) => {
-      const text = values[name]?.trim() ?? "";
-      return [name, optional && text === "" ? undefined : type === "number" ? Number(text) : text];
-    });
-    void action.run(Object.fromEntries(given));
-  }
-
   return (
     <FormDialog
       title={kind.name}
       description={kind.text}
       submit="Save"
       action={action}
-      fields={kind.fields.map(({ name }) => name)}
+      form={form}
       aside={
         saved ? (
           <Button look="danger" reason={reason} onClick={() => void action.run(undefined)}>
@@ -116,17 +105,11 @@ function AddressForm(props: {
           </Button>
         ) : null
       }
-      onSubmit={submit}
+
       onClose={onClose}
     >
-      {kind.fields.map(({ name, ...field }) => (
-        <TextField
-          key={name}
-          {...field}
-          value={values[name] ?? ""}
-          onChange={set(name)}
-          error={fieldError(action.problem, name)}
-        />
+      {kind.fields.map((field) => (
+        <form.Text key={field.name} {...field} />
       ))}
     </FormDialog>
   );

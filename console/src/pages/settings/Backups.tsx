@@ -71,7 +71,7 @@ export function Backups() {
         ) : (
           <Saved shown={shown} />
         )}
-        <FormProblem problem={save.problem} fields={[]} onAgain={() => void save.again()} />
+        <FormProblem problem={save.problem} onAgain={() => void save.again()} />
       </div>
       {editing && shown ? (
         <BackupSchedule
@@ -112,7 +112,7 @@ function Saved(props: { shown: Shown }) {
   );
 }
 
-function When(props: { at: string | undefined; otherwise: string }) {
+export function When(props: { at: string | undefined; otherwise?: string }) {
   const now = useNow();
   return props.at === undefined ? (
     props.otherwise

@@ -7,6 +7,7 @@ import { FormDialog } from "~/forms/FormDialog";
 import { FormProblem } from "~/forms/FormProblem";
 import { useAction } from "~/forms/useAction";
 import { useOperation } from "~/forms/useOperation";
+import { useList } from "~/live/useList";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
 import { Notice } from "~/ui/Notice";
@@ -15,7 +16,6 @@ import { showToast } from "~/ui/toasts";
 import { exact } from "~/util/time";
 import { ListState } from "./ListState";
 import styles from "./SettingsPage.module.css";
-import { useList } from "~/live/useList";
 
 const USES = {
   authority: "Authority",
@@ -74,8 +74,8 @@ export function Certificates() {
         }
       />
       {rotating ? <Rotate what={rotating} onClose={() => setRotating(undefined)} /> : null}
-      <FormProblem problem={rotate.problem} fields={[]} onAgain={() => void rotate.again()} />
-      <ListState items={items} error={error} empty="No node has shown its certificate yet.">
+      <FormProblem problem={rotate.problem} onAgain={() => void rotate.again()} />
+      <ListState items={items} error={error} empty="No node has presented its certificate yet.">
         {(all) => (
           <TableFrame label="Certificates">
             <Head columns={["For", "Name", "Expires", "State", "Key"]} />
@@ -110,7 +110,6 @@ function Rotate({ what, onClose }: { what: keyof typeof ROTATIONS; onClose(): vo
       description={description}
       submit="Rotate"
       action={action}
-      fields={[]}
       onSubmit={() => void action.run({ what })}
       onClose={onClose}
     >

@@ -1,28 +1,30 @@
 import { apiPath } from "~/api/paths";
 import type { Cloud } from "~/api/types/instance";
+import { removeAtOnce } from "~/kinds/kind";
+import { kindPages } from "~/kinds/kindPages";
 import { useList } from "~/live/useList";
 import { NewCloud } from "./NewCloud";
-import { type Column, Parts } from "~/pages/parts/Parts";
-
-const COLUMNS: readonly Column<Cloud>[] = [
-  { name: "At", of: (cloud) => cloud.authUrl },
-  { name: "Project", of: (cloud) => cloud.project },
-  { name: "Network", of: (cloud) => cloud.network },
-];
 
 /** OpenStack clouds in which elastic clusters can run. */
-export function Clouds() {
-  return (
-    <Parts
-      adminsOnly
-      title="Clouds"
-      text="OpenStack projects in which elastic clusters can run."
-      add="Add a cloud"
-      empty="No cloud yet. Clusters run on your workers."
-      list={useList(apiPath("clouds"))}
-      one={(id) => apiPath("clouds/{cloud}", id)}
-      columns={COLUMNS}
-      form={NewCloud}
-    />
-  );
-}
+export const { List: Clouds, Item } = kindPages<Cloud>({
+  noun: "Cloud",
+  title: "Clouds",
+  text: "OpenStack projects in which elastic clusters can run.",
+  empty: "No cloud yet. Clusters run on your workers.",
+  path: "/settings/clouds",
+  scope: "other",
+  useList: () => useList(apiPath("clouds")),
+  columns: [
+    { name: "At", of: (cloud) => cloud.authUrl },
+    { name: "Project", of: (cloud) => cloud.project },
+    { name: "Network", of: (cloud) => cloud.network },
+  ],
+  facts: [
+    { name: "Region", of: (cloud) => cloud.region },
+    { name: "User", of: (cloud) => cloud.user },
+    { name: "Public network", of: (cloud) => cloud.publicNetwork },
+    { name: "DNS zone", of: (cloud) => cloud.dnsZone },
+  ],
+  create: { label: "Add a cloud", form: NewCloud },
+  actions: [removeAtOnce((id) => apiPath("clouds/{cloud}", id))],
+});

@@ -84,9 +84,7 @@ function PlanDialog(props: { name: string; onClose(): void }) {
       description="Nothing is deleted until you enter the confirmation code."
       submit="Request the code"
       action={action}
-      fields={[]}
       reason={noBackup ? NO_BACKUP : plan.data ? refusal?.detail : "The plan has not loaded."}
-      onSubmit={() => void action.run(undefined)}
       onClose={props.onClose}
     >
       {plan.isPending ? <Skeleton rows={2} /> : null}

@@ -8,7 +8,7 @@ import styles from "./SettingsPage.module.css";
 export function ListState<T>(props: {
   items: readonly T[] | undefined;
   error: unknown;
-  empty: string;
+  empty: ReactNode;
   children(items: readonly T[]): ReactNode;
 }) {
   const { items, error } = props;

@@ -39,7 +39,7 @@ export function Mail() {
       />
       {problem === undefined ? null : (
         <div className={styles["pad"]}>
-          <FormProblem problem={problem} fields={[]} />
+          <FormProblem problem={problem} />
         </div>
       )}
       {/* The key resets the form when the cluster changes. */}

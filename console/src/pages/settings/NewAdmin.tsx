@@ -1,69 +1,60 @@
-import { useCallback } from "react";
+import { useState } from "react";
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
-import type { Permission } from "~/api/types/shared";
 import type { Admin } from "~/api/types/work";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError, useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
-import { TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
+import type { Closes } from "~/kinds/kind";
+import { Once } from "./Once";
 import { ROLE_CHOICES } from "./roleChoices";
 
-export function NewAdmin(props: {
-  onClose(): void;
-  onDone(name: string, password: string | undefined): void;
-}) {
-  const { onDone } = props;
-  const [fields, set] = useFields<{ name: string; role: Permission; password: string }>({
-    name: "",
-    role: "viewer",
-    password: "",
-  });
-  const done = useCallback(
-    (made: Admin & { password?: string }) => onDone(made.name, made.password),
-    [onDone],
+export function NewAdmin({ onClose }: Closes) {
+  const form = useForm("CreateAdminRequest", { role: "viewer" });
+  const [made, setMade] = useState<Admin & { password?: string }>();
+  const action = useAction(
+    sender("POST", apiPath("/v1/admins")),
+    (answer: NonNullable<typeof made>) =>
+      answer.password === undefined ? onClose() : setMade(answer),
   );
-  const action = useAction(sender("POST", apiPath("/v1/admins")), done);
-
-  function submit() {
-    const { name, role, password } = fields;
-    void action.run({ name: name.trim(), role, ...(password === "" ? {} : { password }) });
+  if (made?.password !== undefined) {
+    return <NewPassword name={made.name} password={made.password} onClose={onClose} />;
   }
-
   return (
     <FormDialog
       title="New administrator"
       submit="Create"
+      form={form}
       action={action}
-      fields={["name", "role", "password"]}
-      onSubmit={submit}
-      onClose={props.onClose}
+      onClose={onClose}
     >
-      <TextField
-        label="Name"
-        autoCapitalize="none"
-        value={fields.name}
-        onChange={set("name")}
-        error={fieldError(action.problem, "name")}
-      />
-      <SelectField
-        label="Role"
-        value={fields.role}
-        choices={ROLE_CHOICES}
-        onChange={set("role")}
-        error={fieldError(action.problem, "role")}
-      />
-      <TextField
+      <form.Text name="name" label="Name" autoCapitalize="none" />
+      <form.Select name="role" label="Role" choices={ROLE_CHOICES} />
+      <form.Text
+        name="password"
         label="Password"
         type="password"
         autoComplete="new-password"
         optional
         hint="Leave it empty to have one made, which must be changed at the first log-in."
-        value={fields.password}
-        onChange={set("password")}
-        error={fieldError(action.problem, "password")}
       />
     </FormDialog>
+  );
+}
+
+/** Shows the temporary password that Covey has made for an administrator. */
+export function NewPassword({
+  name,
+  password,
+  onClose,
+}: Closes & { name: string; password: string }) {
+  return (
+    <Once
+      title={`Password of ${name}`}
+      name="Copy password"
+      secret={password}
+      text={`Give it to ${name}, who must change it at the next log-in.`}
+      onClose={onClose}
+    />
   );
 }

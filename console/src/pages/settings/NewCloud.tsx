@@ -1,84 +1,49 @@
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError, useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
-import { FieldRow, TextArea, TextField } from "~/ui/Field";
-
-const FIRST = {
-  name: "",
-  authUrl: "",
-  region: "",
-  user: "",
-  secret: "",
-  domain: "default",
-  project: "",
-  network: "",
-  publicNetwork: "",
-  dnsZone: "",
-  caCertificate: "",
-};
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
+import type { Closes } from "~/kinds/kind";
+import { FieldRow } from "~/ui/Field";
 
 /** Adds a cloud from the values in its openrc file. The API tests the login first. */
-export function NewCloud(props: { onClose(): void; onDone(): void }) {
-  const [fields, set] = useFields(FIRST);
-  const action = useAction(sender("POST", apiPath("clouds")), props.onDone);
-  const text = (
-    name: keyof typeof FIRST,
-    label: string,
-    more: { hint?: string; placeholder?: string; optional?: boolean; type?: string } = {},
-  ) => (
-    <TextField
-      label={label}
-      value={fields[name]}
-      onChange={set(name)}
-      error={fieldError(action.problem, name)}
-      {...more}
-    />
-  );
+export function NewCloud({ onClose }: Closes) {
+  const form = useForm("CreateCloudRequest", { domain: "default" });
+  const action = useAction(sender("POST", apiPath("clouds")), onClose);
   return (
     <FormDialog
       title="Add a cloud"
       description="Enter the values from the cloud's openrc file. Covey verifies them first."
       submit="Add cloud"
+      form={form}
       action={action}
-      fields={Object.keys(fields)}
-      onSubmit={() => void action.run(bodyOf(fields))}
-      onClose={props.onClose}
+      // An application credential is bound to its project, so it needs no project or domain.
+      onSubmit={(body) => action.run(body.project ? body : { ...body, domain: "" })}
+      onClose={onClose}
     >
-      {text("name", "Name", { placeholder: "north" })}
+      <form.Text name="name" label="Name" placeholder="north" />
       <FieldRow>
-        {text("authUrl", "Keystone", { placeholder: "https://cloud.example.org:5000/v3" })}
-        {text("region", "Region", { optional: true })}
+        <form.Text
+          name="authUrl"
+          label="Keystone"
+          placeholder="https://cloud.example.org:5000/v3"
+        />
+        <form.Text name="region" label="Region" optional />
       </FieldRow>
       <FieldRow>
-        {text("user", "User", { hint: "Or an application credential's id." })}
-        {text("secret", "Password", { type: "password" })}
+        <form.Text name="user" label="User" hint="Or an application credential's id." />
+        <form.Text name="secret" label="Password" type="password" />
       </FieldRow>
       <FieldRow>
-        {text("project", "Project", { optional: true })}
-        {text("domain", "Domain", { optional: true })}
+        <form.Text name="project" label="Project" optional />
+        <form.Text name="domain" label="Domain" optional />
       </FieldRow>
-      {text("network", "Network", { hint: "The network that servers attach to." })}
+      <form.Text name="network" label="Network" help />
       <FieldRow>
-        {text("publicNetwork", "Public network", { optional: true })}
-        {text("dnsZone", "DNS zone", { optional: true, placeholder: "example.org" })}
+        <form.Text name="publicNetwork" label="Public network" optional />
+        <form.Text name="dnsZone" label="DNS zone" optional placeholder="example.org" />
       </FieldRow>
-      <TextArea
-        label="CA certificate"
-        hint="Only if the cloud uses a private CA."
-        optional
-        mono
-        rows={2}
-        value={fields.caCertificate}
-        onChange={set("caCertificate")}
-        error={fieldError(action.problem, "caCertificate")}
-      />
+      <form.Area name="caCertificate" label="CA certificate" optional mono rows={2} help />
     </FormDialog>
   );
-}
-
-/** An application credential is bound to its project, so it needs no project or domain. */
-function bodyOf(fields: typeof FIRST) {
-  return { ...fields, domain: fields.project === "" ? "" : fields.domain };
 }

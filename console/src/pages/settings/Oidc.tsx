@@ -1,19 +1,20 @@
 import { useQuery } from "@tanstack/react-query";
-import { type FormEvent, useCallback, useState } from "react";
+import { useCallback, useState } from "react";
 import { call, sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { Oidc as Settings } from "~/api/schema";
 import { useWriteReason } from "~/app/useWriteReason";
+import { listOf } from "~/forms/codecs";
 import { FormProblem } from "~/forms/FormProblem";
-import { fieldError, useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
 import { OIDC_PAGE } from "~/pages/login/OidcLogin";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
-import { TextField } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { showToast } from "~/ui/toasts";
 import { sentence } from "~/util/words";
+import { SettingsForm } from "./SettingsForm";
 import styles from "./SettingsPage.module.css";
 
 const PATH = apiPath("/v1/oidc");
@@ -67,92 +68,64 @@ export function Oidc(props: { onChanged(): void }) {
   );
 }
 
-function OidcForm(props: { saved: Settings; onDone(): void }) {
-  const { saved, onDone } = props;
-  const groupsOf = (role: string) =>
-    saved.roles.flatMap((each) => (each.role === role ? [each.group] : [])).join("; ");
-  const [fields, set] = useFields({
-    issuer: saved.issuer ?? "",
-    clientId: saved.clientId ?? "",
-    clientSecret: "",
-    groupsClaim: saved.groupsClaim ?? "groups",
-    admin: groupsOf("admin"),
-    operator: groupsOf("operator"),
-    support: groupsOf("support"),
-    viewer: groupsOf("viewer"),
-  });
+const GROUPS = listOf("; ", /;/);
+
+function OidcForm({ saved, onDone }: { saved: Settings; onDone(): void }) {
+  const of = (role: string): readonly string[] =>
+    saved.roles.flatMap((each) => (each.role === role ? [each.group] : []));
+  const form = useForm(
+    "SetOidcRequest",
+    { ...saved, groupsClaim: saved.groupsClaim ?? "groups" },
+    { admin: of("admin"), operator: of("operator"), support: of("support"), viewer: of("viewer") },
+  );
   const action = useAction(sender("PUT", PATH), () => {
     showToast("Single sign-on is set up");
     onDone();
   });
   const removal = useAction(sender("DELETE", PATH), onDone);
-
-  function submit(event: FormEvent) {
-    event.preventDefault();
-    void action.run({
-      issuer: fields.issuer.trim(),
-      clientId: fields.clientId.trim(),
-      ...(fields.clientSecret === "" ? {} : { clientSecret: fields.clientSecret }),
-      groupsClaim: fields.groupsClaim.trim(),
-      roles: ROLES.flatMap((role) =>
-        fields[role]
-          .split(";")
-          .map((group) => ({ group: group.trim(), role }))
-          .filter(({ group }) => group !== ""),
-      ),
-    });
-  }
-
-  const bind = (name: keyof typeof fields) => ({
-    value: fields[name],
-    onChange: set(name),
-    error: fieldError(action.problem, name),
-  });
+  const exists = saved.issuer !== undefined;
+  const turnOff = { label: "Turn off and delete its accounts", danger: true, action: removal };
   return (
-    <form className={styles["form"]} onSubmit={submit}>
-      <TextField
+    <SettingsForm
+      submit="Save the provider"
+      form={form}
+      action={action}
+      other={exists ? turnOff : undefined}
+    >
+      <form.Text
+        name="issuer"
         label="Issuer"
         placeholder="https://id.example.org"
         hint={`At the provider, allow the redirect URI ${location.origin}${OIDC_PAGE}.`}
-        {...bind("issuer")}
       />
-      <TextField label="Client id" {...bind("clientId")} />
-      <TextField
+      <form.Text name="clientId" label="Client id" />
+      <form.Text
+        name="clientSecret"
         label="Client secret"
         type="password"
         autoComplete="new-password"
-        hint={saved.issuer === undefined ? undefined : "Leave it empty to keep the stored one."}
-        {...bind("clientSecret")}
+        hint={exists ? "Leave it empty to keep the stored one." : undefined}
       />
-      <TextField label="Claim with the groups" {...bind("groupsClaim")} />
+      <form.Text name="groupsClaim" label="Claim with the groups" />
       {ROLES.map((role) => (
-        <TextField
+        <form.Text
           key={role}
+          name={role}
           label={`${sentence(role)} groups`}
+          as={GROUPS}
           hint={role === "admin" ? "Separate groups with semicolons." : undefined}
           optional
-          {...bind(role)}
         />
       ))}
-      {saved.issuer === undefined ? null : (
+      <form.Fixed
+        name="roles"
+        value={ROLES.flatMap((role) => form.values[role].map((group) => ({ group, role })))}
+      />
+      {exists ? (
         <Notice tone="warn">
           Accounts that are left without a role are deleted, with their tokens.
         </Notice>
-      )}
-      <FormProblem
-        problem={action.problem ?? removal.problem}
-        fields={["issuer", "clientId", "clientSecret", "groupsClaim"]}
-      />
-      <div className={styles["buttons"]}>
-        <Button look="primary" type="submit" busy={action.busy}>
-          Save the provider
-        </Button>
-        {saved.issuer === undefined ? null : (
-          <Button look="danger" busy={removal.busy} onClick={() => void removal.run(undefined)}>
-            Turn off and delete its accounts
-          </Button>
-        )}
-      </div>
-    </form>
+      ) : null}
+    </SettingsForm>
   );
 }

@@ -5,14 +5,12 @@ import { apiPath } from "~/api/paths";
 import type { Node, PublicCertificate as Acme } from "~/api/types/cluster";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError, useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
 import { useItems } from "~/live/hooks";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
-import { TextField } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
-import { Switch } from "~/ui/Switch";
 import { showToast } from "~/ui/toasts";
 import { exact } from "~/util/time";
 import styles from "./SettingsPage.module.css";
@@ -59,14 +57,11 @@ export function AcmeForm(props: {
   onClose(): void;
 }) {
   const { saved, naming, onClose } = props;
-  const [fields, set] = useFields({
-    email: saved?.email ?? "",
-    directory: saved?.directory ?? "",
-    agree: false,
+  const form = useForm("SetAcmeServerRequest", saved, {
     name: naming && isDnsName(naming.host) ? naming.host : "",
   });
   const reason = useWriteReason();
-  const name = fields.name.trim().toLowerCase();
+  const name = form.values.name.toLowerCase();
   const nameAndSend: typeof send = async (body, requestId) => {
     if (body && naming && name !== naming.node.publicAddress) {
       await call(apiPath("nodes/{node}", naming.node.id), {
@@ -81,15 +76,15 @@ export function AcmeForm(props: {
     showToast(body ? "The certificate is ordered" : "Masters use the cluster's own certificate");
     onClose();
   });
-  const { email, directory, agree } = fields;
+
   return (
     <FormDialog
       title="Public certificate"
       description="The masters need DNS names. The ACME server validates them on port 80."
       submit="Order"
       action={action}
-      fields={["email", "directory"]}
-      reason={agree ? unnamed : "Accept the terms of service first."}
+      form={form}
+      reason={form.values.agree ? unnamed : "Accept the terms of service first."}
       aside={
         saved ? (
           <Button look="danger" reason={reason} onClick={() => void action.run(undefined)}>
@@ -97,45 +92,19 @@ export function AcmeForm(props: {
           </Button>
         ) : null
       }
-      onSubmit={() =>
-        void action.run({
-          email: email.trim() || undefined,
-          directory: directory.trim() || undefined,
-          agree,
-        })
-      }
       onClose={onClose}
     >
       {naming ? (
-        <TextField
+        <form.Text
+          name="name"
           label="DNS name"
           placeholder="vpn.example.org"
-          hint={`It must already point to ${naming.node.name}. It becomes that node's public address, in links and for its inbounds.`}
-          value={fields.name}
-          onChange={set("name")}
+          hint={`It must already point to ${naming.node.name}. It becomes that node's public address, in share links and for its inbounds.`}
         />
       ) : null}
-      <TextField
-        label="Contact email"
-        optional
-        value={email}
-        onChange={set("email")}
-        error={fieldError(action.problem, "email")}
-      />
-      <TextField
-        label="ACME directory"
-        optional
-        hint="Defaults to Let's Encrypt."
-        mono
-        value={directory}
-        onChange={set("directory")}
-        error={fieldError(action.problem, "directory")}
-      />
-      <Switch
-        label="I accept the ACME server's terms of service"
-        checked={agree}
-        onChange={set("agree")}
-      />
+      <form.Text name="email" label="Contact email" optional />
+      <form.Text name="directory" label="ACME directory" optional mono help />
+      <form.Switch name="agree" label="I accept the ACME server's terms of service" />
     </FormDialog>
   );
 }

@@ -66,7 +66,7 @@ export function LoginPolicy() {
           disabled={action.busy || reason !== undefined}
           onChange={(requireTotp) => void action.run({ requireTotp })}
         />
-        <FormProblem problem={action.problem} fields={[]} />
+        <FormProblem problem={action.problem} />
       </div>
     </Card>
   );

@@ -1,4 +1,4 @@
-import { Navigate, NavLink, Route, Routes, useLocation } from "react-router";
+import { NavLink, Navigate, Route, Routes, useLocation } from "react-router";
 import { linked } from "~/api/paths";
 import { SETTINGS_TABS } from "~/app/nav";
 import { useSession } from "~/app/session";
@@ -16,9 +16,9 @@ import { DeleteCluster } from "./DeleteCluster";
 import { JoinStrings } from "./JoinStrings";
 import { Mail } from "./Mail";
 import { Password } from "./Password";
-import styles from "./SettingsPage.module.css";
 import { PublicCertificate } from "./PublicCertificate";
 import { LoginPolicy, SecondFactor } from "./SecondFactor";
+import styles from "./SettingsPage.module.css";
 import { Syslog } from "./Syslog";
 import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
@@ -83,7 +83,7 @@ export default function SettingsPage() {
           path="administrators"
           element={
             <>
-              <Administrators me={session.admin} />
+              <Administrators />
               {session.role === "admin" ? <LoginPolicy /> : null}
             </>
           }

@@ -1,14 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
-import { type FormEvent, useCallback, useState } from "react";
+import { useCallback } from "react";
 import { call, sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
-import { useWriteReason } from "~/app/useWriteReason";
-import { FormProblem } from "~/forms/FormProblem";
-import { fieldError, useAction } from "~/forms/useAction";
-import { Button } from "~/ui/Button";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
 import { Card, CardHead } from "~/ui/Card";
-import { TextField } from "~/ui/Field";
-import styles from "./SettingsPage.module.css";
+import { SettingsForm } from "./SettingsForm";
 
 const PATH = apiPath("/v1/syslog");
 
@@ -31,38 +28,23 @@ export function Syslog() {
   );
 }
 
-function SyslogForm(props: { saved: string | undefined; onChanged(): void }) {
-  const [url, setUrl] = useState(props.saved ?? "");
-  const action = useAction(sender("PUT", PATH), props.onChanged);
-  const removal = useAction(sender("DELETE", PATH), props.onChanged);
-  const reason = useWriteReason();
-
-  function submit(event: FormEvent) {
-    event.preventDefault();
-    void action.run({ url: url.trim() });
-  }
-
+function SyslogForm({ saved, onChanged }: { saved: string | undefined; onChanged(): void }) {
+  const form = useForm("SetSyslogRequest", { url: saved });
+  const action = useAction(sender("PUT", PATH), onChanged);
+  const removal = useAction(sender("DELETE", PATH), onChanged);
   return (
-    <form className={styles["form"]} onSubmit={submit}>
-      <TextField
+    <SettingsForm
+      submit="Save the server"
+      form={form}
+      action={action}
+      other={saved === undefined ? undefined : { label: "Stop sending", action: removal }}
+    >
+      <form.Text
+        name="url"
         label="Syslog server"
         placeholder="tls://logs.example.org:6514"
         hint="With tls:// or tcp://. Saving sends a test message."
-        value={url}
-        onChange={setUrl}
-        error={fieldError(action.problem, "url")}
       />
-      <FormProblem problem={action.problem ?? removal.problem} fields={["url"]} />
-      <div className={styles["buttons"]}>
-        <Button look="primary" type="submit" busy={action.busy} reason={reason}>
-          Save the server
-        </Button>
-        {props.saved === undefined ? null : (
-          <Button reason={reason} busy={removal.busy} onClick={() => void removal.run(undefined)}>
-            Stop sending
-          </Button>
-        )}
-      </div>
-    </form>
+    </SettingsForm>
   );
 }

@@ -111,8 +111,6 @@ function FeatureLevel(props: { versions: Versions; reason: string | undefined; o
           title="Enable new features"
           submit="Raise the feature level"
           action={action}
-          fields={[]}
-          onSubmit={() => void action.run(undefined)}
           onClose={() => setAsking(false)}
         >
           <Notice tone="warn" title="This cannot be undone.">

@@ -1,13 +1,13 @@
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { sender } from "~/api/client";
 import type { BodyOf } from "~/api/operations";
 import { apiPath } from "~/api/paths";
 import type { UpgradePlan } from "~/api/types/cluster";
 import { FormDialog } from "~/forms/FormDialog";
-import { FormProblem } from "~/forms/FormProblem";
-import { fieldError, useAction } from "~/forms/useAction";
+import { FormFrame } from "~/forms/FormFrame";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
 import { Button } from "~/ui/Button";
-import { TextField } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import styles from "./SettingsPage.module.css";
 
@@ -18,39 +18,32 @@ interface Planned {
 
 /** Asks for a release, and shows the plan before anything starts. */
 export function UpgradeForm(props: { source: string; reason: string | undefined }) {
-  const [source, setSource] = useState(props.source);
+  const form = useForm("UpgradeRequest", { source: props.source });
   const [planned, setPlanned] = useState<Planned>();
   const action = useAction(sender("POST", apiPath("upgrade:plan")), (plan, request) =>
     setPlanned({ plan, request }),
   );
-  const empty = source.trim() === "" ? "Enter a source first." : undefined;
-
-  function submit(event: FormEvent) {
-    event.preventDefault();
-    void action.run({ source: source.trim() });
-  }
-
+  const empty = form.values.source === "" ? "Enter a source first." : undefined;
+  const buttons = (
+    <div className={styles["buttons"]}>
+      <Button look="primary" type="submit" busy={action.busy} reason={props.reason ?? empty}>
+        Plan the upgrade
+      </Button>
+      <Button reason={props.reason} onClick={() => void action.run({ back: true })}>
+        Plan a rollback
+      </Button>
+    </div>
+  );
   return (
     <>
-      <form className={styles["form"]} onSubmit={submit}>
-        <TextField
+      <FormFrame className={styles["form"]} form={form} action={action} footer={buttons}>
+        <form.Text
+          name="source"
           label="Source"
           placeholder="https://releases.example.org/covey/latest"
           hint="A URL, a directory on the active master, or: deb URL SUITE COMPONENT"
-          value={source}
-          onChange={setSource}
-          error={fieldError(action.problem, "source")}
         />
-        <FormProblem problem={action.problem} fields={["source"]} />
-        <div className={styles["buttons"]}>
-          <Button look="primary" type="submit" busy={action.busy} reason={props.reason ?? empty}>
-            Plan the upgrade
-          </Button>
-          <Button reason={props.reason} onClick={() => void action.run({ back: true })}>
-            Plan a rollback
-          </Button>
-        </div>
-      </form>
+      </FormFrame>
       {planned === undefined ? null : (
         <PlanDialog {...planned} onClose={() => setPlanned(undefined)} />
       )}
@@ -69,7 +62,6 @@ function PlanDialog({ plan, request, onClose }: Planned & { onClose(): void }) {
       }
       submit="Start"
       action={action}
-      fields={[]}
       reason={nothing ?? plan.obstacles[0]}
       onSubmit={() => void action.run({ ...request, version: plan.version })}
       onClose={onClose}

@@ -1,5 +1,6 @@
-import type { BodyOf } from "~/api/operations";
+import type { Requests } from "~/api/schema";
 import type { StableAddress } from "~/api/types/cluster";
+import type { RequestName } from "~/forms/request";
 
 /** One field of a request, named as in the API. */
 export interface AddressField<Name = string> {
@@ -8,25 +9,29 @@ export interface AddressField<Name = string> {
   placeholder?: string;
   hint?: string;
   optional?: boolean;
-  type?: "password" | "number";
+  type?: "password";
 }
 
-type Way = "virtual-ip" | "dns-name" | "dns-zone" | "balancer";
-
-export type AddressKind = { [W in Way]: KindOf<W> }[Way];
+export type AddressKind =
+  | KindOf<"SetVirtualIpRequest">
+  | KindOf<"SetDnsNameRequest">
+  | KindOf<"SetDnsZoneRequest">
+  | KindOf<"SetBalancerAddressRequest">;
 
 /** One way to reach the cluster whichever master is active. */
-interface KindOf<W extends Way> {
-  path: W;
+interface KindOf<N extends RequestName> {
+  request: N;
+  path: "virtual-ip" | "dns-name" | "dns-zone" | "balancer";
   name: string;
   text: string;
-  fields: readonly AddressField<keyof BodyOf<`address/${W}`, "PUT">>[];
+  fields: readonly AddressField<keyof Requests[N]>[];
   /** The saved values by field; undefined if it is not set. */
   saved(address: StableAddress): Readonly<Record<string, unknown>> | undefined;
 }
 
 export const ADDRESS_KINDS: readonly AddressKind[] = [
   {
+    request: "SetVirtualIpRequest",
     path: "virtual-ip",
     name: "Virtual IP",
     text: "The active master holds this address. All masters must be on its network.",
@@ -37,6 +42,7 @@ export const ADDRESS_KINDS: readonly AddressKind[] = [
     saved: (address) => address.virtualIp,
   },
   {
+    request: "SetDnsNameRequest",
     path: "dns-name",
     name: "DNS name",
     text: "Covey keeps this name pointed at the masters with dynamic updates (RFC 2136).",
@@ -50,16 +56,18 @@ export const ADDRESS_KINDS: readonly AddressKind[] = [
     saved: (address) => address.dnsName,
   },
   {
+    request: "SetDnsZoneRequest",
     path: "dns-zone",
     name: "DNS zone",
     text: "Every master serves this zone. Delegate it to them in its parent zone.",
     fields: [
       { name: "name", label: "Zone", placeholder: "covey.example.org" },
-      { name: "port", label: "Port", placeholder: "53", optional: true, type: "number" },
+      { name: "port", label: "Port", placeholder: "53", optional: true },
     ],
     saved: (address) => address.dnsZone,
   },
   {
+    request: "SetBalancerAddressRequest",
     path: "balancer",
     name: "Load balancer",
     text: "Your own load balancer, which passes TCP to the masters' HTTPS port.",

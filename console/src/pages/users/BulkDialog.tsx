@@ -2,6 +2,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { FormDialog } from "~/forms/FormDialog";
 import { useAction } from "~/forms/useAction";
+import type { Submission } from "~/forms/useForm";
 import { useTimeZone } from "~/live/useTimeZone";
 import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
@@ -37,6 +38,7 @@ interface Outcome {
 export function BulkDialog(props: {
   title: string;
   reason: string | undefined;
+  form?: Submission<unknown>;
   request(): Promise<BulkRequest>;
   onClose(): void;
   children: ReactNode;
@@ -71,7 +73,7 @@ export function BulkDialog(props: {
       title={props.title}
       submit={previewing ? apply : outcome ? "Done" : "Preview"}
       action={action}
-      fields={[]}
+      form={props.form}
       reason={previewing && count === 0 ? "Nothing would change." : props.reason}
       aside={previewing ? <Button onClick={() => setOutcome(undefined)}>Back</Button> : null}
       onSubmit={() => (outcome?.applied ? props.onClose() : void action.run(outcome?.request))}
@@ -95,7 +97,7 @@ function Results({ request, items, applied }: Outcome) {
         {applied ? "changed" : "would change"}
         {failed.length > 0 ? `; ${failed.length} ${applied ? "failed" : "would fail"}.` : "."}
         {deletes
-          ? " Deleted users are disconnected and their links stop working. This cannot be undone."
+          ? " Deleted users are disconnected and their subscription URLs stop working. This cannot be undone."
           : ""}
       </Notice>
       {rows.length > 0 ? (

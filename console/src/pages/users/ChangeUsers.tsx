@@ -1,10 +1,9 @@
 import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
+import { byId } from "~/forms/choices";
 import { QuickPicks } from "~/forms/QuickPicks";
-import { useFields } from "~/forms/useFields";
+import { useLocalForm } from "~/forms/useForm";
 import { useList } from "~/live/useList";
-import { TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
 import { parseBytes } from "~/util/bytes";
 import { plural } from "~/util/words";
 import { type BulkRequest, matching, target } from "./bulk";
@@ -30,72 +29,66 @@ const STATES = ["Active", "Limited", "Expired", "Disabled"].map((label) => ({
 /** Changes the given users, or else those that match a filter. */
 export function ChangeUsers(props: { users?: readonly User[]; change: Change; onClose(): void }) {
   const { users } = props;
-  const [values, set] = useFields({
+  const form = useLocalForm({
     change: props.change,
     filter: "",
     days: "30",
     data: "50 GB",
     plan: "",
   });
+  const { values } = form;
   const plans = useList(apiPath("plans")).items ?? [];
   const write = writeOf(values);
   return (
     <BulkDialog
       title={users ? `Change ${plural(users.length, "user")}` : "Change users by filter"}
+      form={form}
       reason={write.missing}
       request={async () => ({
         action: write.action,
         body: write.body,
-        items: users?.map(target) ?? (await matching(values.filter.trim())),
+        items: users?.map(target) ?? (await matching(values.filter)),
       })}
       onClose={props.onClose}
     >
       {users ? null : (
         <div>
-          <TextField
+          <form.Text
+            name="filter"
             label="Filter"
             placeholder="All users"
             hint="Such as plan=trial,expiresAt<2031-01-31 or note~paid."
             mono
-            value={values.filter}
-            onChange={set("filter")}
           />
-          <QuickPicks label="Filter" picks={STATES} none="All" onPick={set("filter")} />
+          <QuickPicks
+            label="Filter"
+            picks={[...STATES, { label: "All", value: "" }]}
+            onPick={(filter) => form.set("filter", filter)}
+          />
         </div>
       )}
-      <SelectField
-        label="Action"
-        value={values.change}
-        choices={CHANGES}
-        onChange={set("change")}
-      />
+      <form.Select name="change" label="Action" choices={CHANGES} />
       {values.change === "extend" ? (
-        <TextField
+        <form.Text
+          name="days"
           label="Days to add"
           hint="For expired users they count from now."
           inputMode="numeric"
-          value={values.days}
-          onChange={set("days")}
         />
       ) : null}
       {values.change === "add-data" ? (
-        <TextField
+        <form.Text
+          name="data"
           label="Data to add"
           hint="Raises the limit of those who have one, also for later periods."
-          value={values.data}
-          onChange={set("data")}
         />
       ) : null}
       {values.change === "plan" ? (
-        <SelectField
+        <form.Select
+          name="plan"
           label="Plan"
           placeholder="Choose a plan"
-          value={values.plan}
-          choices={[
-            ...plans.map((plan) => ({ value: plan.id, label: plan.name })),
-            { value: NO_PLAN, label: "No plan" },
-          ]}
-          onChange={set("plan")}
+          choices={[...byId(plans), { value: NO_PLAN, label: "No plan" }]}
         />
       ) : null}
     </BulkDialog>

@@ -53,7 +53,7 @@ export default function DevicesDialog(props: { item: User; onClose(): void }) {
           {items?.length ? (
             <TableFrame
               label="Devices"
-              footer="Forgetting makes room for another device. To cut one off, revoke the links."
+              footer="Forgetting makes room for another device. To cut one off, revoke the credentials."
             >
               <Head
                 columns={["Device", "First seen", "Last seen", { name: "Actions", hidden: true }]}

@@ -22,16 +22,7 @@ export default function TrafficDialog(props: { item?: User; onClose(): void }) {
   const { item } = props;
   const [days, setDays] = useState("30");
   const [group, setGroup] = useState<Group>("nodes");
-  const query = { days: Number(days) };
-  const { data, error, isPending } = useQuery({
-    queryKey: ["traffic", item?.id, days],
-    queryFn: ({ signal }) =>
-      item
-        ? call(apiPath("users/{user}/traffic", item.id), { query, signal })
-        : call(apiPath("traffic"), { query, signal }),
-    placeholderData: keepPreviousData,
-    staleTime: 0,
-  });
+  const { data, error, isPending } = useTraffic(item, days);
   const groups: Group[] = item ? ["nodes", "days"] : ["nodes", "users", "days"];
   return (
     <Dialog
@@ -68,6 +59,19 @@ export default function TrafficDialog(props: { item?: User; onClose(): void }) {
       </DialogBody>
     </Dialog>
   );
+}
+
+export function useTraffic(user: User | undefined, days: string) {
+  const query = { days: Number(days) };
+  return useQuery({
+    queryKey: ["traffic", user?.id, days],
+    queryFn: ({ signal }) =>
+      user
+        ? call(apiPath("users/{user}/traffic", user.id), { query, signal })
+        : call(apiPath("traffic"), { query, signal }),
+    placeholderData: keepPreviousData,
+    staleTime: 0,
+  });
 }
 
 function Sums(props: { heading: string; sums: readonly TrafficSum[] }) {

@@ -11,10 +11,18 @@ import {
   Trash2,
 } from "lucide-react";
 import type { User } from "~/api/types/vpn";
+import type { Session } from "~/api/types/work";
 import { useDialog } from "~/app/useDialog";
 import { IconButton } from "~/ui/IconButton";
 import { Menu, MenuItem, MenuLine } from "~/ui/Menu";
 import type { UserVerb } from "./useUserVerbs";
+
+/** Why the account may not see users' subscription URLs and share links. */
+export function secretReason({ role }: Session): string | undefined {
+  return role === "viewer" || role === "operator"
+    ? `Subscription URLs are secret: ${role === "viewer" ? "a viewer" : "an operator"} does not see them.`
+    : undefined;
+}
 
 export function UserMenu(props: {
   user: User;
@@ -35,7 +43,7 @@ export function UserMenu(props: {
         reason={props.secret}
         onSelect={() => show("user-link", user.id)}
       >
-        Link and QR code…
+        Subscription URL and QR code…
       </MenuItem>
       <MenuItem
         icon={<Pencil size={14} />}
@@ -76,7 +84,7 @@ export function UserMenu(props: {
         reason={reason}
         onSelect={() => show("revoke-user", user.id)}
       >
-        Revoke the links…
+        Revoke the credentials…
       </MenuItem>
       <MenuLine />
       <MenuItem

@@ -1,28 +1,29 @@
 import { QrCode } from "lucide-react";
 import { memo } from "react";
+import { SELF } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
-import { DAY_SECONDS } from "~/forms/terms";
+import { DAY_SECONDS } from "~/forms/codecs";
 import { useTimeZone } from "~/live/useTimeZone";
 import { IconButton } from "~/ui/IconButton";
 import { State } from "~/ui/State";
-import { tableStyles as t } from "~/ui/Table";
+import { RowLink, tableStyles as t } from "~/ui/Table";
 import { cx } from "~/util/cx";
 import { inZone, relative } from "~/util/time";
 import { plural } from "~/util/words";
 import { Usage } from "./Usage";
 import { UserMenu } from "./UserMenu";
-import type { UserVerb } from "./useUserVerbs";
 import styles from "./UsersTable.module.css";
+import type { UserVerb } from "./useUserVerbs";
 
 export const UserRow = memo(function UserRow(props: {
   user: User;
   chosen: boolean;
   now: number;
   reason: string | undefined;
-  /** Why the current account may not see the links. */
+  /** Why the current account may not see subscription URLs. */
   secret: string | undefined;
   onChoose(event: unknown): void;
-  onOpen(user: User, dialog: "edit-user" | "user-link"): void;
+  onOpen(user: User): void;
   onVerb(user: User, verb: UserVerb): void;
 }) {
   const { user, chosen, reason } = props;
@@ -38,13 +39,7 @@ export const UserRow = memo(function UserRow(props: {
         />
       </td>
       <td className={styles["who"]}>
-        <button
-          type="button"
-          className={t["nameButton"]}
-          onClick={() => props.onOpen(user, "edit-user")}
-        >
-          {user.name}
-        </button>
+        <RowLink to={`${SELF}/users/${user.id}`}>{user.name}</RowLink>
         {details ? <span className={styles["note"]}>{details}</span> : null}
       </td>
       <td data-label="State" className={styles["state"]}>
@@ -62,10 +57,10 @@ export const UserRow = memo(function UserRow(props: {
       <td className={cx(t["actions"], styles["buttonsCell"])}>
         <span className={styles["buttons"]}>
           <IconButton
-            name={`Link and QR code of ${user.name}`}
+            name={`Subscription URL and QR code of ${user.name}`}
             icon={<QrCode size={15} />}
             reason={props.secret}
-            onClick={() => props.onOpen(user, "user-link")}
+            onClick={() => props.onOpen(user)}
           />
           <UserMenu user={user} reason={reason} secret={props.secret} onVerb={props.onVerb} />
         </span>
@@ -74,9 +69,9 @@ export const UserRow = memo(function UserRow(props: {
   );
 });
 
-const SOON_MILLIS = 7 * 86_400_000;
+const SOON_MILLIS = 7 * DAY_SECONDS * 1000;
 
-function Expiry(props: { user: User; now: number }) {
+export function Expiry(props: { user: User; now: number }) {
   const zone = useTimeZone();
   const { expiresAt, holdSeconds } = props.user;
   if (!expiresAt && holdSeconds) {

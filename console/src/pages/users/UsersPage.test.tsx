@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { choose, dialogOf, expect, row, test } from "~/test/app";
+import { choose, dialogOf, edit, expect, row, test } from "~/test/app";
 
 const PAGE = "/clusters/self/users";
 
@@ -16,7 +16,7 @@ test("errors are shown beside their fields", async ({ page, enter }) => {
 
 test("an edit sends only what was changed", async ({ page, enter, network }) => {
   await enter(`${PAGE}?q=amelie`);
-  await page.getByRole("button", { name: "amelie.laurent", exact: true }).click();
+  await edit(page, "amelie.laurent");
   await page.getByLabel("Data limit", { exact: true }).fill("1.5 TB");
   await page.getByRole("button", { name: "Save" }).click();
   expect(network.bodies("PATCH")).toEqual([{ dataLimitBytes: 1.5e12 }]);
@@ -42,16 +42,18 @@ test("a limited user is reset, disabled, enabled and deleted", async ({ page, en
   await expect(page.getByText("No users match")).toBeVisible();
 });
 
-test("revoking gives another link", async ({ page, enter }) => {
+test("revoking gives another subscription URL", async ({ page, enter }) => {
   await enter(`${PAGE}?q=amelie`);
-  await page.getByRole("button", { name: "Link and QR code of amelie.laurent" }).click();
+  await page
+    .getByRole("button", { name: "Subscription URL and QR code of amelie.laurent" })
+    .click();
   const link = dialogOf(page).locator("code").filter({ hasText: "/sub/" });
   const before = await link.textContent();
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Actions for amelie.laurent" }).click();
-  await page.getByRole("menuitem", { name: "Revoke the links…" }).click();
+  await page.getByRole("menuitem", { name: "Revoke the credentials…" }).click();
   await page.getByRole("button", { name: "Revoke and make new ones" }).click();
-  await expect(page.getByRole("heading", { name: "Links of amelie.laurent" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Subscription of amelie.laurent" })).toBeVisible();
   await expect(link).not.toHaveText(before);
 });
 
@@ -90,7 +92,9 @@ test("users are deleted by a filter", async ({ page, enter }) => {
 
 test("the link dialog warns of the certificate and orders one", async ({ page, enter }) => {
   await enter(`${PAGE}?q=amelie`);
-  await page.getByRole("button", { name: "Link and QR code of amelie.laurent" }).click();
+  await page
+    .getByRole("button", { name: "Subscription URL and QR code of amelie.laurent" })
+    .click();
   await page.getByRole("button", { name: "Get a free certificate…" }).click();
   await page.getByLabel("DNS name").fill("vpn.example.org");
   await page.getByLabel("ACME directory").fill("https://127.0.0.1:1/directory");
@@ -119,7 +123,7 @@ describe("more users than are streamed", () => {
     await expect(page.getByRole("row")).toHaveCount(201);
     await page.getByLabel("Search users").fill("chen.wei.4");
     await expect(page.getByRole("row")).toHaveCount(12);
-    await page.getByRole("button", { name: "chen.wei.40", exact: true }).click();
+    await edit(page, "chen.wei.40");
     await page.getByLabel("Data limit", { exact: true }).fill("1.5 TB");
     await page.getByRole("button", { name: "Save" }).click();
     await expect(row(page, "chen.wei.40")).toContainText("of 1.5 TB");

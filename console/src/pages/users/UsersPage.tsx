@@ -19,6 +19,7 @@ import { plural } from "~/util/words";
 import { BulkMenu } from "./BulkMenu";
 import { FILTERS, asFilter, countsOf, fits, matches } from "./filter";
 import { QuotaNotice } from "./QuotaNotice";
+import { secretReason } from "./UserMenu";
 import styles from "./UsersPage.module.css";
 import { UsersTable } from "./UsersTable";
 import { useUsers } from "./useUsers";
@@ -45,14 +46,8 @@ export default function UsersPage() {
     [allLoaded, items, filter, query],
   );
   const some = allLoaded ? items.length > 0 : users.total > 0;
-  const secret =
-    session.role === "admin" || session.role === "support" || session.role === "reseller"
-      ? undefined
-      : `Links are secrets: ${session.role === "viewer" ? "a viewer" : "an operator"} does not see them.`;
-  const open = useCallback(
-    (user: User, dialog: "edit-user" | "user-link") => show(dialog, user.id),
-    [show],
-  );
+  const secret = secretReason(session);
+  const open = useCallback((user: User) => show("user-link", user.id), [show]);
 
   const create = (
     <Button
@@ -67,7 +62,7 @@ export default function UsersPage() {
   return (
     <Page
       title="Users"
-      text={`Accounts of the VPN: each has one link for all servers. Dates are in ${zone}.`}
+      text={`Accounts of the VPN: each has one subscription URL for all servers. Dates are in ${zone}.`}
       actions={
         <>
           <Button
@@ -87,7 +82,7 @@ export default function UsersPage() {
       {!synced && !users.error ? <Skeleton rows={8} /> : null}
       {synced && !some ? (
         <Empty title="No user yet" icon={<Users size={18} />} action={create}>
-          Create one, then hand over the link or show the QR code.
+          Create one, then hand over the subscription URL or show the QR code.
         </Empty>
       ) : null}
       {synced && some ? (

@@ -11,8 +11,8 @@ import { columns } from "./columns";
 import { features } from "./features";
 import { parseSort, sortText } from "./filter";
 import { UserRow } from "./UserRow";
-import type { UserVerb } from "./useUserVerbs";
 import styles from "./UsersTable.module.css";
+import type { UserVerb } from "./useUserVerbs";
 
 /** Rows rendered per "Show more", so that 100,000 users do not stall the page. */
 const PAGE = 100;
@@ -25,7 +25,7 @@ export function UsersTable(props: {
   allLoaded: boolean;
   more: (() => void) | undefined;
   busy: boolean;
-  onOpen(user: User, dialog: "edit-user" | "user-link"): void;
+  onOpen(user: User): void;
   onVerb(user: User, verb: UserVerb): void;
 }) {
   const { users, reason, allLoaded, more, onOpen, onVerb } = props;

@@ -23,11 +23,16 @@ export interface Users {
   busy: boolean;
 }
 
-/** The users that match a search. With many users, the server does the search. */
-export function useUsers(searchText: string, onSignedOut: () => void): Users {
+/** How many users there are, and whether they are few enough to be streamed. */
+export function useUserCount() {
   const self = useItems("clusters").items.find((c) => c.self);
   const total = useSession().session.reseller?.owned.users ?? self?.counts?.users;
-  const allLoaded = total !== undefined && total <= MOST_FOLLOWED;
+  return { total, allLoaded: total !== undefined && total <= MOST_FOLLOWED };
+}
+
+/** The users that match a search. With many users, the server does the search. */
+export function useUsers(searchText: string, onSignedOut: () => void): Users {
+  const { total, allLoaded } = useUserCount();
   const pages = usePages(searchText, total !== undefined && !allLoaded);
   useUsersStream(allLoaded, onSignedOut);
   const followed = useItems("users");

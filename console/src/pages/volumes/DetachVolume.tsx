@@ -16,8 +16,6 @@ export default function DetachVolume(props: { item: Volume; onClose(): void }) {
       title={`Detach ${item.name}`}
       submit="Detach volume"
       action={action}
-      fields={[]}
-      onSubmit={() => void action.run(undefined)}
       onClose={onClose}
     >
       <p>

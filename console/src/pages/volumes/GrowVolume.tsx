@@ -1,44 +1,28 @@
-import { useState } from "react";
 import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
+import { SIZE } from "~/forms/codecs";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError } from "~/forms/useAction";
 import { useEdit } from "~/forms/useEdit";
-import { TextField } from "~/ui/Field";
-import { SIZE_ERROR, binary, parseSize } from "~/util/bytes";
+import { useEditForm } from "~/forms/useForm";
+import { binary } from "~/util/bytes";
 
-export default function GrowVolume(props: { item: Volume; onClose(): void }) {
-  const { item, onClose } = props;
-  const current = binary(item.bytes);
-  const [size, setSize] = useState(current);
-  const [sizeError, setSizeError] = useState<string>();
+export default function GrowVolume({ item, onClose }: { item: Volume; onClose(): void }) {
+  const form = useEditForm("UpdateVolumeRequest", item);
   const edit = useEdit("volumes", item, apiPath("volumes/{volume}", item.id), onClose);
-
-  function submit() {
-    const bytes = parseSize(size);
-    setSizeError(bytes === undefined ? SIZE_ERROR : undefined);
-    if (bytes !== undefined) {
-      edit.save(size === current ? {} : { bytes });
-    }
-  }
-
   return (
     <FormDialog
       title={`Grow ${item.name}`}
-      description={`It has ${current} now. A volume cannot shrink.`}
+      description={`It has ${binary(item.bytes)} now. A volume cannot shrink.`}
       submit="Grow volume"
-      action={edit.action}
-      fields={["bytes"]}
-      onSubmit={submit}
-      onOverwrite={edit.overwrite}
+      form={form}
+      action={edit}
       onClose={onClose}
     >
-      <TextField
+      <form.Text
+        name="bytes"
         label="New size"
+        as={SIZE}
         hint="In a virtual machine, grow the partition and the file system afterwards."
-        value={size}
-        onChange={setSize}
-        error={sizeError ?? fieldError(edit.action.problem, "bytes")}
       />
     </FormDialog>
   );

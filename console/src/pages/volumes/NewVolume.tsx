@@ -1,67 +1,34 @@
-import { useState } from "react";
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
+import { SIZE } from "~/forms/codecs";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError } from "~/forms/useAction";
 import { useCreate } from "~/forms/useCreate";
-import { useFields } from "~/forms/useFields";
-import { FieldRow, TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
-import { SIZE_ERROR, parseSize } from "~/util/bytes";
+import { useForm } from "~/forms/useForm";
+import { FieldRow } from "~/ui/Field";
 import { PoolField, useWorkers } from "./VolumeFields";
 
-export default function NewVolume(props: { onClose(): void }) {
-  const [fields, set] = useFields({ name: "", size: "10 GiB", pool: "", node: "" });
-  const [sizeError, setSizeError] = useState<string>();
-  const action = useCreate("volumes", sender("POST", apiPath("volumes")), props.onClose);
-  const workers = useWorkers(fields.pool);
-
-  function submit() {
-    const { name, size, pool, node } = fields;
-    const bytes = parseSize(size);
-    setSizeError(bytes === undefined ? SIZE_ERROR : undefined);
-    if (bytes !== undefined) {
-      void action.run({
-        name: name.trim(),
-        bytes,
-        pool: pool || undefined,
-        node: node || undefined,
-      });
-    }
-  }
-
+export default function NewVolume({ onClose }: { onClose(): void }) {
+  const form = useForm("CreateVolumeRequest", { bytes: 10 * 2 ** 30 });
+  const action = useCreate("volumes", sender("POST", apiPath("volumes")), onClose);
+  const workers = useWorkers(form.values.pool);
   return (
     <FormDialog
       title="New volume"
       submit="Create volume"
+      form={form}
       action={action}
-      fields={["name", "bytes", "pool", "node"]}
-      onSubmit={submit}
-      onClose={props.onClose}
+      onClose={onClose}
     >
       <FieldRow>
-        <TextField
-          label="Name"
-          placeholder="data"
-          value={fields.name}
-          onChange={set("name")}
-          error={fieldError(action.problem, "name")}
-        />
-        <TextField
-          label="Size"
-          hint="It can grow later, but not shrink."
-          value={fields.size}
-          onChange={set("size")}
-          error={sizeError ?? fieldError(action.problem, "bytes")}
-        />
+        <form.Text name="name" label="Name" placeholder="data" />
+        <form.Text name="bytes" label="Size" as={SIZE} hint="It can grow later, but not shrink." />
       </FieldRow>
-      <PoolField value={fields.pool} onChange={set("pool")} problem={action.problem} />
-      <SelectField
+      <PoolField />
+      <form.Select
+        name="node"
         label="Worker"
-        value={fields.node}
-        choices={[{ value: "", label: "That of the first instance to use it" }, ...workers]}
-        onChange={set("node")}
-        error={fieldError(action.problem, "node")}
+        none="That of the first instance to use it"
+        choices={workers}
       />
     </FormDialog>
   );

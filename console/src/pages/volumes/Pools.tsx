@@ -1,21 +1,18 @@
 import { useEffect } from "react";
 import { sender } from "~/api/client";
-import { apiPath } from "~/api/paths";
+import { SELF, apiPath } from "~/api/paths";
 import type { Pool } from "~/api/types/instance";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { useForm } from "~/forms/useForm";
 import { useOperation } from "~/forms/useOperation";
+import { type Closes, removeAtOnce } from "~/kinds/kind";
+import { kindPages } from "~/kinds/kindPages";
 import { useStreamed } from "~/live/useList";
 import styles from "~/pages/instances/Guests.module.css";
 import { useWorkers } from "~/pages/volumes/VolumeFields";
 import { Button } from "~/ui/Button";
-import { CheckList } from "~/ui/CheckList";
-import { TextField } from "~/ui/Field";
-import { SelectField } from "~/ui/SelectField";
 import { warn } from "~/ui/toasts";
-import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
 
 const DRIVERS: Record<Pool["driver"], { label: string; source: string; example: string }> = {
   directory: { label: "Directory", source: "Path", example: "/srv/volumes" },
@@ -25,28 +22,24 @@ const DRIVERS: Record<Pool["driver"], { label: string; source: string; example: 
   shared: { label: "Shared (NFS, CephFS)", source: "Mount point", example: "/mnt/shared" },
 };
 
-const COLUMNS: readonly Column<Pool>[] = [
-  { name: "Type", of: ({ driver }) => DRIVERS[driver].label },
-  { name: "Source", of: ({ source }) => <code>{source}</code> },
-  { name: "Workers", of: (pool) => <Members pool={pool} /> },
-];
-
-/** Lists the storage pools in which workers keep volumes. */
-export function Pools() {
-  return (
-    <Parts
-      adminsOnly
-      title="Storage pools"
-      text="Where workers keep volumes."
-      add="New pool"
-      empty="There is none yet. Workers keep volumes in their data directory."
-      list={useStreamed("pools")}
-      one={(id) => apiPath("pools/{pool}", id)}
-      columns={COLUMNS}
-      form={NewPool}
-    />
-  );
-}
+/** The storage pools in which workers keep volumes. */
+export const { List: Pools, Item } = kindPages<Pool>({
+  noun: "Storage pool",
+  title: "Storage pools",
+  text: "Where workers keep volumes.",
+  empty: "There is none yet. Workers keep volumes in their data directory.",
+  path: `${SELF}/volumes/pools`,
+  home: `${SELF}/volumes`,
+  scope: "other",
+  useList: () => useStreamed("pools"),
+  columns: [
+    { name: "Type", of: ({ driver }) => DRIVERS[driver].label },
+    { name: "Source", of: ({ source }) => <code>{source}</code> },
+    { name: "Workers", of: (pool) => <Members pool={pool} /> },
+  ],
+  create: { label: "New pool", form: NewPool },
+  actions: [removeAtOnce((id) => apiPath("pools/{pool}", id))],
+});
 
 function Members(props: { pool: Pool }) {
   const { id, name, nodes } = props.pool;
@@ -66,59 +59,32 @@ function Members(props: { pool: Pool }) {
   );
 }
 
-function NewPool(props: Ends) {
-  const [fields, set] = useFields({
-    name: "",
-    driver: "directory" as Pool["driver"],
-    source: "",
-    nodes: [] as readonly string[],
-  });
-  const action = useOperation(sender("POST", apiPath("pools")), props.onDone);
+function NewPool({ onClose }: Closes) {
+  const form = useForm("CreatePoolRequest", { driver: "directory" });
+  const action = useOperation(sender("POST", apiPath("pools")), onClose);
   const workers = useWorkers("");
-  const { source, example } = DRIVERS[fields.driver];
+  const { source, example } = DRIVERS[form.values.driver];
+  const labels = Object.fromEntries(
+    Object.entries(DRIVERS).map(([driver, { label }]) => [driver, label]),
+  );
   return (
     <FormDialog
       title="New storage pool"
       submit="Create pool"
+      form={form}
       action={action}
-      fields={["name", "source"]}
-      onSubmit={() =>
-        void action.run({ ...fields, name: fields.name.trim(), source: fields.source.trim() })
-      }
-      onClose={props.onClose}
+      onClose={onClose}
     >
-      <TextField
-        label="Name"
-        placeholder="fast"
-        value={fields.name}
-        onChange={set("name")}
-        error={fieldError(action.problem, "name")}
-      />
-      <SelectField
-        label="Type"
-        value={fields.driver}
-        choices={Object.entries(DRIVERS).map(([value, { label }]) => ({
-          value: value as Pool["driver"],
-          label,
-        }))}
-        onChange={set("driver")}
-      />
-      <TextField
+      <form.Text name="name" label="Name" placeholder="fast" />
+      <form.Select name="driver" label="Type" labels={labels} />
+      <form.Text
+        name="source"
         label={source}
         mono
         placeholder={example}
         hint="It must exist on the workers already."
-        value={fields.source}
-        onChange={set("source")}
-        error={fieldError(action.problem, "source")}
       />
-      <CheckList
-        label="Workers"
-        all="All that can use it"
-        items={workers}
-        chosen={fields.nodes}
-        onChange={set("nodes")}
-      />
+      <form.Checks name="nodes" label="Workers" all="All that can use it" choices={workers} />
     </FormDialog>
   );
 }

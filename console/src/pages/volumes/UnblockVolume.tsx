@@ -1,10 +1,9 @@
-import { useState } from "react";
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
-import { fieldError, useAction } from "~/forms/useAction";
-import { SelectField } from "~/ui/SelectField";
+import { useAction } from "~/forms/useAction";
+import { useForm } from "~/forms/useForm";
 import { useWorkers } from "./VolumeFields";
 
 interface Props {
@@ -32,8 +31,6 @@ function AcceptLoss({ item, onClose }: Props) {
       description={item.status.why}
       submit="Accept the loss and start"
       action={action}
-      fields={[]}
-      onSubmit={() => void action.run(undefined)}
       onClose={onClose}
     >
       <p>The missing writes stay on the lost worker, in a volume of their own.</p>
@@ -42,7 +39,7 @@ function AcceptLoss({ item, onClose }: Props) {
 }
 
 function ChooseCopy({ item, onClose }: Props) {
-  const [from, setFrom] = useState("");
+  const form = useForm("RecoverVolumeRequest");
   const action = useAction(sender("POST", apiPath("volumes/{volume}:recover", item.id)), onClose);
   return (
     <FormDialog
@@ -50,16 +47,14 @@ function ChooseCopy({ item, onClose }: Props) {
       description={item.status.why}
       submit="Use this copy"
       action={action}
-      fields={["from"]}
-      onSubmit={() => void action.run({ from })}
+      form={form}
       onClose={onClose}
     >
-      <SelectField
+      <form.Select
+        name="from"
         label="Use the copy on"
-        value={from}
-        choices={[{ value: "", label: "Choose a worker" }, ...useWorkers(item.pool)]}
-        onChange={setFrom}
-        error={fieldError(action.problem, "from")}
+        none="Choose a worker"
+        choices={useWorkers(item.pool)}
       />
       <p>Other copies with writes of their own are kept as volumes.</p>
     </FormDialog>

@@ -1,39 +1,11 @@
-import type { ApiProblem } from "~/api/problem";
-import { fieldError } from "~/forms/useAction";
+import { useState } from "react";
+import { useEnclosingForm } from "~/forms/useForm";
 import { useItems } from "~/live/hooks";
 import { Check } from "~/ui/CheckList";
 import { TextField } from "~/ui/Field";
 import type { Choice } from "~/ui/Select";
-import { SelectField } from "~/ui/SelectField";
 import { binary } from "~/util/bytes";
 
-export interface Mount {
-  volume: string;
-  path: string;
-}
-
-/** Chooses a storage pool by name; empty is the default. */
-export function PoolField(props: {
-  value: string;
-  onChange(value: string): void;
-  problem: ApiProblem | undefined;
-}) {
-  const pools = useItems("pools").items;
-  return (
-    <SelectField
-      label="Storage pool"
-      value={props.value}
-      choices={[
-        { value: "", label: "The worker's data directory" },
-        ...pools.map(({ name, source }) => ({ value: name, label: name, hint: source })),
-      ]}
-      onChange={props.onChange}
-      error={fieldError(props.problem, "pool")}
-    />
-  );
-}
-
-/** The workers as select options; those without the pool are disabled. */
 export function useWorkers(pool: string): Choice<string>[] {
   const members = useItems("pools").items.find(({ name }) => name === pool)?.nodes;
   return useItems("nodes")
@@ -48,18 +20,15 @@ export function useWorkers(pool: string): Choice<string>[] {
 }
 
 /** Chooses the detached volumes that a new instance gets. */
-export function MountFields(props: {
-  vm: boolean;
-  mounts: readonly Mount[];
-  onChange(mounts: readonly Mount[]): void;
-}) {
-  const { mounts, onChange } = props;
+export function MountFields(props: { vm: boolean }) {
+  const form = useEnclosingForm<"CreateInstanceRequest">();
+  const [mounts, onChange] = useState<{ volume: string; path: string }[]>([]);
   const free = useItems("volumes").items.filter(
     ({ id, instance, status }) =>
       mounts.some(({ volume }) => volume === id) ||
       (instance === "" && status.state !== "Deleting"),
   );
-  return free.map(({ id, name, bytes }) => {
+  const rows = free.map(({ id, name, bytes }) => {
     const mount = mounts.find(({ volume }) => volume === id);
     const others = mounts.filter((each) => each !== mount);
     const path = /^[\w.@+-]+$/.test(name) ? `/${name}` : "/data";
@@ -81,4 +50,29 @@ export function MountFields(props: {
       </div>
     );
   });
+  const volumes = mounts.map(({ volume, path }) => (props.vm ? { volume } : { volume, path }));
+  return (
+    <>
+      {rows}
+      <form.Fixed name="volumes" value={volumes} />
+    </>
+  );
+}
+
+/** Chooses a storage pool by name; empty is the default. */
+export function PoolField() {
+  const form = useEnclosingForm<"CreateVolumeRequest" | "CreateInstanceRequest">();
+  const pools = useItems("pools").items.map(({ name, source }) => ({
+    value: name,
+    label: name,
+    hint: source,
+  }));
+  return (
+    <form.Select
+      name="pool"
+      label="Storage pool"
+      none="The worker's data directory"
+      choices={pools}
+    />
+  );
 }

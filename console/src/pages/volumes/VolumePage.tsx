@@ -1,8 +1,8 @@
 import { useParams } from "react-router";
+import { FactCard, Missing } from "~/kinds/KindPage";
 import { useItems } from "~/live/hooks";
-import { FactCard, Missing } from "~/pages/instances/Details";
-import styles from "~/pages/instances/Guests.module.css";
 import { VOLUMES_PAGE } from "~/pages/instances/guest";
+import styles from "~/pages/instances/Guests.module.css";
 import { Fact } from "~/ui/Facts";
 import { Page } from "~/ui/Page";
 import { binary } from "~/util/bytes";

@@ -1,0 +1,103 @@
+import { useQuery } from "@tanstack/react-query";
+import { Pencil, QrCode } from "lucide-react";
+import { call } from "~/api/client";
+import { SELF, apiPath } from "~/api/paths";
+import { asProblem } from "~/api/problem";
+import type { User } from "~/api/types/vpn";
+import { useSession } from "~/app/session";
+import { useWriteReason } from "~/app/useWriteReason";
+import { resetLabel } from "~/forms/terms";
+import { InfoCard } from "~/kinds/KindPage";
+import { itemPage } from "~/kinds/kindPages";
+import { useItems, useLive } from "~/live/hooks";
+import type { Listed } from "~/live/useList";
+import { useUsersStream } from "~/live/useUsersStream";
+import { Notice } from "~/ui/Notice";
+import { State } from "~/ui/State";
+import { useNow } from "~/util/useNow";
+import { TrafficBars } from "./TrafficBars";
+import { useTraffic } from "./TrafficDialog";
+import { Usage } from "./Usage";
+import { UserMenu, secretReason } from "./UserMenu";
+import { Expiry } from "./UserRow";
+import { useUserCount } from "./useUsers";
+import { useUserVerbs } from "./useUserVerbs";
+
+type Props = { item: User };
+
+export default itemPage<User>({
+  noun: "User",
+  path: `${SELF}/users`,
+  scope: "users",
+  useList: useUser,
+  columns: [
+    { name: "State", of: (user) => <State state={user.status.state} /> },
+    { name: "Used", of: (user) => <Usage user={user} /> },
+    { name: "Expires", of: (user) => <ExpiryNow item={user} /> },
+    { name: "Online", of: (user) => user.online },
+    { name: "Plan", of: (user) => user.planName },
+    { name: "Routes", of: (user) => user.routeNames.join(", ") || "All" },
+    { name: "Reset", of: (user) => resetLabel(user.reset) },
+    { name: "Device limit", of: (user) => user.deviceLimit },
+    { name: "Address limit", of: (user) => user.addressLimit },
+    { name: "Reseller", of: (user) => user.ownerName },
+    { name: "Note", of: (user) => user.note },
+  ],
+  actions: [
+    {
+      label: "Subscription URL…",
+      icon: QrCode,
+      scope: "read",
+      reason: (_, session) => secretReason(session),
+      dialog: "user-link",
+    },
+    { label: "Edit…", icon: Pencil, dialog: "edit-user" },
+  ],
+  Menu: Actions,
+  Cards: RecentTraffic,
+});
+
+/** Reads one user into the live store, because a cluster with many users does not stream them. */
+function useUser(id = ""): Listed<User> {
+  const { store } = useLive();
+  useUsersStream(useUserCount().allLoaded, useSession().ended);
+  const { isSuccess, error } = useQuery({
+    queryKey: ["users", "one", id],
+    queryFn: async ({ signal }) => {
+      const user = await call(apiPath("users/{user}", id), { signal });
+      store.put("users", user);
+      return user;
+    },
+    gcTime: 0,
+    retry: false,
+  });
+  const { items } = useItems("users");
+  const missing = error !== null && asProblem(error).status === 404;
+  const known = isSuccess || missing || items.some((user) => user.id === id);
+  return { items: known ? items : undefined, error: missing ? null : error, again: () => {} };
+}
+
+function ExpiryNow({ item }: Props) {
+  return <Expiry user={item} now={useNow()} />;
+}
+
+function Actions({ item }: Props) {
+  return (
+    <UserMenu
+      user={item}
+      reason={useWriteReason("users")}
+      secret={secretReason(useSession().session)}
+      onVerb={useUserVerbs()}
+    />
+  );
+}
+
+function RecentTraffic({ item }: Props) {
+  const { data, error } = useTraffic(item, "30");
+  return (
+    <InfoCard title="Traffic in the last 30 days">
+      {error ? <Notice tone="bad">{asProblem(error).detail}</Notice> : null}
+      {data ? <TrafficBars traffic={data} /> : null}
+    </InfoCard>
+  );
+}
