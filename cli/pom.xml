@@ -15,4 +15,34 @@
     <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Generates the package dev.covey.cli.api from the API's contract (decision 94). -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>api-views</id>
+            <phase>generate-sources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>${project.basedir}/../tools/ApiViews.java</argument>
+                <argument>${project.basedir}/../docs/openapi.json</argument>
+                <argument>${project.build.directory}/generated-sources/api</argument>
+              </arguments>
+              <sourceRoot>${project.build.directory}/generated-sources/api</sourceRoot>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

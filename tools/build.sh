@@ -8,6 +8,7 @@ state=$root/build/state
 sources() (
     cd "$root" || return
     find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main go/{etcd,fs} docs/openapi.json console \
+        tools/ApiViews.java \
         \( -name node_modules -o -path console/dist -o -path console/target \) -prune \
         -o "$@" 2>/dev/null
 )

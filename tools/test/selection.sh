@@ -81,7 +81,10 @@ affected_by_path() {
             go/fs/*) echo ConfigFilesTest ;;
             tools/gates | tools/GateKeys.java) echo static/compiler GateKeysTest ;;
             console/* | tools/node.sh) echo console ;;
-            docs/openapi.json) echo console OpenApiGoldenTest GeneratedClientTest ;;
+            docs/openapi.json)
+                echo console OpenApiGoldenTest GeneratedClientTest ApiFieldNamesTest
+                ;;
+            tools/ApiViews.java) echo unit static/compiler ;;
             tools/test/generated-client/*) echo GeneratedClientTest ;;
             tools/test/linearizability/*) echo HistoryCheckerTest LinearizabilityTest ;;
             docs/*/*) ;;

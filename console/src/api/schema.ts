@@ -309,7 +309,6 @@ export interface Cluster {
   firewallPorts: number[];
   caDigest: string;
   mail?: Mail;
-  webhook?: Webhook;
   address?: Address;
   acme?: Acme;
   status: {
@@ -818,6 +817,18 @@ export interface CreateVolumeRequest {
   pool?: string | null;
   node?: string | null;
   image?: string | null;
+}
+
+export interface CreateWebhookRequest {
+  name: string;
+  url?: string | null;
+  secret?: string | null;
+  events?: boolean;
+  severity?: "notice" | "warning" | "alarm";
+  audit?: boolean;
+  users?: boolean;
+  types?: string[];
+  labels?: Record<string, string | null>;
 }
 
 export interface CsvPage {
@@ -2270,14 +2281,6 @@ export interface SetVirtualIpRequest {
   interface?: string | null;
 }
 
-export interface SetWebhookRequest {
-  url: string;
-  secret: string;
-  severity?: null | "notice" | "warning" | "alarm";
-  audit?: boolean | null;
-  users?: boolean | null;
-}
-
 export interface SimulateScalingRequest {
   load: {
     minute?: number | null;
@@ -2816,6 +2819,18 @@ export interface UpdateVolumeRequest {
   maxDataLossMinutes?: number | null;
 }
 
+export interface UpdateWebhookRequest {
+  name?: string;
+  url?: string | null;
+  secret?: string | null;
+  events?: boolean;
+  severity?: "notice" | "warning" | "alarm";
+  audit?: boolean;
+  users?: boolean;
+  types?: string[];
+  labels?: Record<string, string | null>;
+}
+
 export interface Upgrade {
   items: {
     name: string;
@@ -2966,14 +2981,34 @@ export interface VolumeState {
 }
 
 export interface Webhook {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
   host: string;
+  events: boolean;
   severity: "notice" | "warning" | "alarm";
   audit: boolean;
   users: boolean;
+  types: string[];
+  delivery: {
+    failures: number;
+    error: string;
+    deliveredAt: string | null;
+    waitingUserEvents: number;
+  };
 }
 
 export interface WebhookAnswer {
   answer: string;
+}
+
+export interface WebhookList {
+  items: Webhook[];
+  continue?: string;
+  revision: number;
 }
 
 export interface Workload {
@@ -3048,9 +3083,6 @@ export interface Paths {
   "watch": {
     GET: { query: { kinds?: string }; answer: ReadableStream };
   };
-  "/v1/clusters/{name}/{id}:simulate": {
-    POST: { body: SimulateScalingRequest; answer: Simulation };
-  };
   "/v1/clusters/{name}/{id}:password": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: InitialPassword };
   };
@@ -3059,6 +3091,37 @@ export interface Paths {
   };
   "/v1/masters:locate": {
     POST: { body: LocateMastersRequest; answer: MasterLocations };
+  };
+  "config-files": {
+    GET: { query: { path?: string }; answer: ConfigFiles };
+  };
+  "config-files/content": {
+    GET: {
+      query: { path?: string; version?: number | "previous" };
+      answer: ConfigContent;
+    };
+  };
+  "config-files/history": {
+    GET: { query: { path?: string }; answer: ConfigHistory };
+  };
+  "config-files:write": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ConfigWriteRequest;
+      answer: undefined;
+    };
+  };
+  "config-rules": {
+    GET: { answer: ConfigRules };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ConfigRuleRequest;
+      answer: undefined;
+    };
+    DELETE: {
+      query: { path?: string; plan?: boolean; destroyData?: boolean };
+      answer: undefined;
+    };
   };
   "mail": {
     PUT: {
@@ -3071,6 +3134,52 @@ export interface Paths {
   "mail:test": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: MailAnswer };
   };
+  "webhooks": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: WebhookList;
+    };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateWebhookRequest;
+      answer: Webhook;
+    };
+  };
+  "webhooks/{webhook}": {
+    GET: { answer: Webhook };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateWebhookRequest;
+      answer: Webhook;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
+  "webhooks:bulk": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
+  };
+  "webhooks/{webhook}:test": {
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: WebhookAnswer };
+  };
+  "/v1/syslog": {
+    GET: { answer: Syslog };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetSyslogRequest;
+      answer: Syslog;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
   "time": {
     GET: { answer: Time };
   };
@@ -3080,17 +3189,6 @@ export interface Paths {
       body: SetTimeRequest;
       answer: Time;
     };
-  };
-  "webhook": {
-    PUT: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: SetWebhookRequest;
-      answer: Cluster;
-    };
-    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
-  };
-  "webhook:test": {
-    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: WebhookAnswer };
   };
   "address/virtual-ip": {
     PUT: {
@@ -3219,6 +3317,13 @@ export interface Paths {
   };
   "nodes/{node}/claims": {
     GET: { query: { filter?: string; sort?: string }; answer: ClaimList };
+  };
+  "nodes/{node}:prepare": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: PrepareNodeRequest;
+      answer: Operation;
+    };
   };
   "masters": {
     GET: { answer: Masters };
@@ -3363,15 +3468,6 @@ export interface Paths {
     };
     DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
-  "topology": {
-    GET: { answer: Topology };
-  };
-  "metrics": {
-    GET: { query: { filter?: string; sort?: string }; answer: MetricsList };
-  };
-  "nodes/{node}/history": {
-    GET: { query: { seconds?: number }; answer: NodeHistory };
-  };
   "upgrade": {
     GET: { answer: Upgrade };
     POST: {
@@ -3385,6 +3481,162 @@ export interface Paths {
   };
   "upgrade:finalize": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
+  "/v1/session": {
+    POST: { body: CreateSessionRequest; answer: Session };
+    GET: { answer: Session };
+    DELETE: { answer: undefined };
+  };
+  "/v1/session:password": {
+    POST: { body: ChangePasswordRequest; answer: Session };
+  };
+  "/v1/session/oidc": {
+    GET: { answer: OidcOffer };
+  };
+  "/v1/session/oidc:start": {
+    POST: { body: StartOidcLoginRequest; answer: OidcRedirect };
+  };
+  "/v1/session/oidc:finish": {
+    POST: { body: FinishOidcLoginRequest; answer: Session };
+  };
+  "/v1/oidc": {
+    GET: { answer: Oidc };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetOidcRequest;
+      answer: Oidc;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
+  "/v1/oidc:readmit": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ReadmitOidcUserRequest;
+      answer: Oidc;
+    };
+  };
+  "/v1/session/totp:generate": {
+    POST: { answer: TotpKey };
+  };
+  "/v1/session/totp": {
+    PUT: { body: SetUpTotpRequest; answer: RecoveryCodes };
+  };
+  "/v1/session/totp:remove": {
+    POST: { body: RemoveTotpRequest; answer: undefined };
+  };
+  "/v1/login-policy": {
+    GET: { answer: LoginPolicy };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetLoginPolicyRequest;
+      answer: LoginPolicy;
+    };
+  };
+  "/v1/admins": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: AdminList;
+    };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateAdminRequest;
+      answer: AdminWithSecret;
+    };
+  };
+  "/v1/admins/{admin}": {
+    GET: { answer: Admin };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateAdminRequest;
+      answer: Admin;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
+  "/v1/admins:bulk": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
+  };
+  "/v1/admins/{admin}:reset": {
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: AdminWithSecret };
+  };
+  "/v1/tokens": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: TokenList;
+    };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateTokenRequest;
+      answer: TokenWithSecret;
+    };
+  };
+  "/v1/tokens/{token}": {
+    GET: { answer: Token };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
+  "/v1/tokens:bulk": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
+  };
+  "/v1/audit": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: AuditList;
+    };
+  };
+  "metrics": {
+    GET: { query: { filter?: string; sort?: string }; answer: MetricsList };
+  };
+  "nodes/{node}/history": {
+    GET: { query: { seconds?: number }; answer: NodeHistory };
+  };
+  "/healthz": {
+    GET: { answer: Health };
+  };
+  "/readyz": {
+    GET: { query: { active?: boolean }; answer: Readiness };
+  };
+  "/metrics": {
+    GET: { answer: Blob };
+  };
+  "/install.sh": {
+    GET: { query: { ticket?: string }; answer: Blob };
+  };
+  "/package/covey-linux-amd64.tar.gz": {
+    GET: { query: { ticket?: string }; answer: Blob };
+  };
+  "/package/covey-linux-arm64.tar.gz": {
+    GET: { query: { ticket?: string }; answer: Blob };
+  };
+  "/v1/openapi.json": {
+    GET: { answer: Record<string, unknown> };
   };
   "inbounds": {
     GET: {
@@ -3532,12 +3784,6 @@ export interface Paths {
       answer: BulkResult;
     };
   };
-  "nodes/{node}/connections": {
-    GET: {
-      query: { to?: string; at?: string; withinSeconds?: number };
-      answer: ConnectionSearch;
-    };
-  };
   "users": {
     GET: {
       query: {
@@ -3657,11 +3903,14 @@ export interface Paths {
       answer: BulkResult;
     };
   };
-  "users/{user}/link": {
-    GET: { answer: CheckedLinks };
+  "topology": {
+    GET: { answer: Topology };
   };
-  "users/{user}/qr": {
-    GET: { query: { of?: string; revision?: number }; answer: Blob };
+  "nodes/{node}/connections": {
+    GET: {
+      query: { to?: string; at?: string; withinSeconds?: number };
+      answer: ConnectionSearch;
+    };
   };
   "traffic": {
     GET: { query: { days?: number; node?: string }; answer: Traffic };
@@ -3675,9 +3924,6 @@ export interface Paths {
   "users/{user}/devices/{device}:forget": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
-  "/sub/{token}": {
-    GET: { query: { format?: string; route?: string }; answer: Blob };
-  };
   "imports/{upload}/files/{file}": {
     PUT: { query: { offset?: number }; body: Blob; answer: undefined };
   };
@@ -3688,36 +3934,14 @@ export interface Paths {
     GET: { answer: ImportRun };
     DELETE: { answer: undefined };
   };
-  "config-files": {
-    GET: { query: { path?: string }; answer: ConfigFiles };
+  "users/{user}/link": {
+    GET: { answer: CheckedLinks };
   };
-  "config-files/content": {
-    GET: {
-      query: { path?: string; version?: number | "previous" };
-      answer: ConfigContent;
-    };
+  "users/{user}/qr": {
+    GET: { query: { of?: string; revision?: number }; answer: Blob };
   };
-  "config-files/history": {
-    GET: { query: { path?: string }; answer: ConfigHistory };
-  };
-  "config-files:write": {
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: ConfigWriteRequest;
-      answer: undefined;
-    };
-  };
-  "config-rules": {
-    GET: { answer: ConfigRules };
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: ConfigRuleRequest;
-      answer: undefined;
-    };
-    DELETE: {
-      query: { path?: string; plan?: boolean; destroyData?: boolean };
-      answer: undefined;
-    };
+  "/sub/{token}": {
+    GET: { query: { format?: string; route?: string }; answer: Blob };
   };
   "images": {
     GET: {
@@ -3906,125 +4130,6 @@ export interface Paths {
       body: BulkRequest;
       answer: BulkResult;
     };
-  };
-  "/v1/clusters/{name}/{id}/history": {
-    GET: { query: { seconds?: number }; answer: ElasticMetrics };
-  };
-  "domains": {
-    GET: {
-      query: {
-        filter?: string;
-        sort?: string;
-        limit?: number;
-        continue?: string;
-        q?: string;
-        watch?: boolean;
-      };
-      answer: DomainList;
-    };
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: AddDomainRequest;
-      answer: Domain;
-    };
-  };
-  "domains/{domain}": {
-    GET: { answer: Domain };
-    PATCH: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: UpdateDomainRequest;
-      answer: Domain;
-    };
-    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
-  };
-  "domains:bulk": {
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: BulkRequest;
-      answer: BulkResult;
-    };
-  };
-  "/v1/clusters/{name}/{id}/domains": {
-    GET: {
-      query: {
-        filter?: string;
-        sort?: string;
-        limit?: number;
-        continue?: string;
-        q?: string;
-        watch?: boolean;
-      };
-      answer: DomainList;
-    };
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: AddDomainRequest;
-      answer: Domain;
-    };
-  };
-  "/v1/clusters/{name}/{id}/domains/{domain}": {
-    GET: { answer: Domain };
-    PATCH: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: UpdateDomainRequest;
-      answer: Domain;
-    };
-    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
-  };
-  "/v1/clusters/{name}/{id}/domains:bulk": {
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: BulkRequest;
-      answer: BulkResult;
-    };
-  };
-  "clouds": {
-    GET: {
-      query: {
-        filter?: string;
-        sort?: string;
-        limit?: number;
-        continue?: string;
-        q?: string;
-        watch?: boolean;
-      };
-      answer: CloudList;
-    };
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: CreateCloudRequest;
-      answer: Cloud;
-    };
-  };
-  "clouds/{cloud}": {
-    GET: { answer: Cloud };
-    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
-  };
-  "clouds:bulk": {
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: BulkRequest;
-      answer: BulkResult;
-    };
-  };
-  "clouds/{cloud}/offer": {
-    GET: { answer: ProjectInventory };
-  };
-  "loadbalancers": {
-    GET: {
-      query: {
-        filter?: string;
-        sort?: string;
-        limit?: number;
-        continue?: string;
-        q?: string;
-        watch?: boolean;
-      };
-      answer: LoadBalancerList;
-    };
-  };
-  "loadbalancers/{loadbalancer}": {
-    GET: { answer: LoadBalancer };
   };
   "instances": {
     GET: {
@@ -4216,13 +4321,6 @@ export interface Paths {
       answer: Operation;
     };
   };
-  "nodes/{node}:prepare": {
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: PrepareNodeRequest;
-      answer: Operation;
-    };
-  };
   "instances/{instance}:clone": {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
@@ -4306,57 +4404,13 @@ export interface Paths {
       answer: ReadableStream;
     };
   };
-  "/v1/session": {
-    POST: { body: CreateSessionRequest; answer: Session };
-    GET: { answer: Session };
-    DELETE: { answer: undefined };
+  "/v1/clusters/{name}/{id}:simulate": {
+    POST: { body: SimulateScalingRequest; answer: Simulation };
   };
-  "/v1/session:password": {
-    POST: { body: ChangePasswordRequest; answer: Session };
+  "/v1/clusters/{name}/{id}/history": {
+    GET: { query: { seconds?: number }; answer: ElasticMetrics };
   };
-  "/v1/session/oidc": {
-    GET: { answer: OidcOffer };
-  };
-  "/v1/session/oidc:start": {
-    POST: { body: StartOidcLoginRequest; answer: OidcRedirect };
-  };
-  "/v1/session/oidc:finish": {
-    POST: { body: FinishOidcLoginRequest; answer: Session };
-  };
-  "/v1/oidc": {
-    GET: { answer: Oidc };
-    PUT: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: SetOidcRequest;
-      answer: Oidc;
-    };
-    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
-  };
-  "/v1/oidc:readmit": {
-    POST: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: ReadmitOidcUserRequest;
-      answer: Oidc;
-    };
-  };
-  "/v1/session/totp:generate": {
-    POST: { answer: TotpKey };
-  };
-  "/v1/session/totp": {
-    PUT: { body: SetUpTotpRequest; answer: RecoveryCodes };
-  };
-  "/v1/session/totp:remove": {
-    POST: { body: RemoveTotpRequest; answer: undefined };
-  };
-  "/v1/login-policy": {
-    GET: { answer: LoginPolicy };
-    PUT: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: SetLoginPolicyRequest;
-      answer: LoginPolicy;
-    };
-  };
-  "/v1/admins": {
+  "domains": {
     GET: {
       query: {
         filter?: string;
@@ -4366,34 +4420,31 @@ export interface Paths {
         q?: string;
         watch?: boolean;
       };
-      answer: AdminList;
+      answer: DomainList;
     };
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
-      body: CreateAdminRequest;
-      answer: AdminWithSecret;
+      body: AddDomainRequest;
+      answer: Domain;
     };
   };
-  "/v1/admins/{admin}": {
-    GET: { answer: Admin };
+  "domains/{domain}": {
+    GET: { answer: Domain };
     PATCH: {
       query: { plan?: boolean; destroyData?: boolean };
-      body: UpdateAdminRequest;
-      answer: Admin;
+      body: UpdateDomainRequest;
+      answer: Domain;
     };
     DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
-  "/v1/admins:bulk": {
+  "domains:bulk": {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
       body: BulkRequest;
       answer: BulkResult;
     };
   };
-  "/v1/admins/{admin}:reset": {
-    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: AdminWithSecret };
-  };
-  "/v1/tokens": {
+  "/v1/clusters/{name}/{id}/domains": {
     GET: {
       query: {
         filter?: string;
@@ -4403,26 +4454,31 @@ export interface Paths {
         q?: string;
         watch?: boolean;
       };
-      answer: TokenList;
+      answer: DomainList;
     };
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
-      body: CreateTokenRequest;
-      answer: TokenWithSecret;
+      body: AddDomainRequest;
+      answer: Domain;
     };
   };
-  "/v1/tokens/{token}": {
-    GET: { answer: Token };
+  "/v1/clusters/{name}/{id}/domains/{domain}": {
+    GET: { answer: Domain };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateDomainRequest;
+      answer: Domain;
+    };
     DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
-  "/v1/tokens:bulk": {
+  "/v1/clusters/{name}/{id}/domains:bulk": {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
       body: BulkRequest;
       answer: BulkResult;
     };
   };
-  "/v1/audit": {
+  "clouds": {
     GET: {
       query: {
         filter?: string;
@@ -4432,38 +4488,43 @@ export interface Paths {
         q?: string;
         watch?: boolean;
       };
-      answer: AuditList;
+      answer: CloudList;
+    };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateCloudRequest;
+      answer: Cloud;
     };
   };
-  "/v1/syslog": {
-    GET: { answer: Syslog };
-    PUT: {
-      query: { plan?: boolean; destroyData?: boolean };
-      body: SetSyslogRequest;
-      answer: Syslog;
-    };
+  "clouds/{cloud}": {
+    GET: { answer: Cloud };
     DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
-  "/healthz": {
-    GET: { answer: Health };
+  "clouds:bulk": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
-  "/readyz": {
-    GET: { query: { active?: boolean }; answer: Readiness };
+  "clouds/{cloud}/offer": {
+    GET: { answer: ProjectInventory };
   };
-  "/metrics": {
-    GET: { answer: Blob };
+  "loadbalancers": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: LoadBalancerList;
+    };
   };
-  "/install.sh": {
-    GET: { query: { ticket?: string }; answer: Blob };
-  };
-  "/package/covey-linux-amd64.tar.gz": {
-    GET: { query: { ticket?: string }; answer: Blob };
-  };
-  "/package/covey-linux-arm64.tar.gz": {
-    GET: { query: { ticket?: string }; answer: Blob };
-  };
-  "/v1/openapi.json": {
-    GET: { answer: Record<string, unknown> };
+  "loadbalancers/{loadbalancer}": {
+    GET: { answer: LoadBalancer };
   };
 }
 
@@ -4471,11 +4532,15 @@ export interface Requests {
   CreateClusterRequest: CreateClusterRequest;
   UpdateClusterRequest: UpdateClusterRequest;
   UpdateOwnClusterRequest: UpdateOwnClusterRequest;
-  SimulateScalingRequest: SimulateScalingRequest;
   LocateMastersRequest: LocateMastersRequest;
+  ConfigWriteRequest: ConfigWriteRequest;
+  ConfigRuleRequest: ConfigRuleRequest;
   SetMailServerRequest: SetMailServerRequest;
+  CreateWebhookRequest: CreateWebhookRequest;
+  UpdateWebhookRequest: UpdateWebhookRequest;
+  BulkRequest: BulkRequest;
+  SetSyslogRequest: SetSyslogRequest;
   SetTimeRequest: SetTimeRequest;
-  SetWebhookRequest: SetWebhookRequest;
   SetVirtualIpRequest: SetVirtualIpRequest;
   SetDnsNameRequest: SetDnsNameRequest;
   SetBalancerAddressRequest: SetBalancerAddressRequest;
@@ -4484,7 +4549,7 @@ export interface Requests {
   ConfirmFirewallRequest: ConfirmFirewallRequest;
   ConnectNodeRequest: ConnectNodeRequest;
   UpdateNodeRequest: UpdateNodeRequest;
-  BulkRequest: BulkRequest;
+  PrepareNodeRequest: PrepareNodeRequest;
   AddMasterRequest: AddMasterRequest;
   CreateJoinStringRequest: CreateJoinStringRequest;
   DecideJoinRequest: DecideJoinRequest;
@@ -4495,6 +4560,18 @@ export interface Requests {
   StartRotationRequest: StartRotationRequest;
   SetAcmeServerRequest: SetAcmeServerRequest;
   UpgradeRequest: UpgradeRequest;
+  CreateSessionRequest: CreateSessionRequest;
+  ChangePasswordRequest: ChangePasswordRequest;
+  StartOidcLoginRequest: StartOidcLoginRequest;
+  FinishOidcLoginRequest: FinishOidcLoginRequest;
+  SetOidcRequest: SetOidcRequest;
+  ReadmitOidcUserRequest: ReadmitOidcUserRequest;
+  SetUpTotpRequest: SetUpTotpRequest;
+  RemoveTotpRequest: RemoveTotpRequest;
+  SetLoginPolicyRequest: SetLoginPolicyRequest;
+  CreateAdminRequest: CreateAdminRequest;
+  UpdateAdminRequest: UpdateAdminRequest;
+  CreateTokenRequest: CreateTokenRequest;
   CreateInboundRequest: CreateInboundRequest;
   UpdateInboundRequest: UpdateInboundRequest;
   CreateSplitListRequest: CreateSplitListRequest;
@@ -4511,8 +4588,6 @@ export interface Requests {
   ImportUserRequest: ImportUserRequest;
   PanelRequest: PanelRequest;
   RunImportRequest: RunImportRequest;
-  ConfigWriteRequest: ConfigWriteRequest;
-  ConfigRuleRequest: ConfigRuleRequest;
   CreateImageRequest: CreateImageRequest;
   PullImageRequest: PullImageRequest;
   DownloadImageRequest: DownloadImageRequest;
@@ -4524,9 +4599,6 @@ export interface Requests {
   UpdateSecretRequest: UpdateSecretRequest;
   CreateNetworkRequest: CreateNetworkRequest;
   UpdateNetworkRequest: UpdateNetworkRequest;
-  AddDomainRequest: AddDomainRequest;
-  UpdateDomainRequest: UpdateDomainRequest;
-  CreateCloudRequest: CreateCloudRequest;
   CreateInstanceRequest: CreateInstanceRequest;
   UpdateInstanceRequest: UpdateInstanceRequest;
   RecoverInstanceRequest: RecoverInstanceRequest;
@@ -4542,26 +4614,16 @@ export interface Requests {
   CreatePoolRequest: CreatePoolRequest;
   ExtendPoolRequest: ExtendPoolRequest;
   MigrateInstanceRequest: MigrateInstanceRequest;
-  PrepareNodeRequest: PrepareNodeRequest;
   CopyInstanceRequest: CopyInstanceRequest;
   ImportInstanceRequest: ImportInstanceRequest;
   AddRepositoryRequest: AddRepositoryRequest;
   ScheduleRepositoryRequest: ScheduleRepositoryRequest;
   SaveInstancesRequest: SaveInstancesRequest;
   BackupFileRequest: BackupFileRequest;
-  CreateSessionRequest: CreateSessionRequest;
-  ChangePasswordRequest: ChangePasswordRequest;
-  StartOidcLoginRequest: StartOidcLoginRequest;
-  FinishOidcLoginRequest: FinishOidcLoginRequest;
-  SetOidcRequest: SetOidcRequest;
-  ReadmitOidcUserRequest: ReadmitOidcUserRequest;
-  SetUpTotpRequest: SetUpTotpRequest;
-  RemoveTotpRequest: RemoveTotpRequest;
-  SetLoginPolicyRequest: SetLoginPolicyRequest;
-  CreateAdminRequest: CreateAdminRequest;
-  UpdateAdminRequest: UpdateAdminRequest;
-  CreateTokenRequest: CreateTokenRequest;
-  SetSyslogRequest: SetSyslogRequest;
+  SimulateScalingRequest: SimulateScalingRequest;
+  AddDomainRequest: AddDomainRequest;
+  UpdateDomainRequest: UpdateDomainRequest;
+  CreateCloudRequest: CreateCloudRequest;
 }
 
 export interface FieldSchema {
@@ -4744,65 +4806,29 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "trustedProxies": {"type":"array","description":"The networks of proxies whose X-Forwarded-For header names the client."},
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
-  SimulateScalingRequest: {
-    "load": {"type":"array","required":true,"description":"The total load over time, in steps."},
-    "minutes": {"type":"integer","minimum":1,"maximum":10080,"description":"Length of the simulation; default: 60."},
-    "cloud": {"type":"string","description":"id or name of the cloud that it runs in; empty for the cluster's own workers"},
-    "image": {"type":"string","description":"id or name"},
-    "flavor": {"type":"string","description":"id or name"},
-    "backendNetwork": {"type":"string","description":"that its instances are in; empty for none, in a cloud for its usual one"},
-    "keypair": {"type":"string","description":"whose key can log in to them; of the cloud if it runs there"},
-    "capabilities": {"type":"array","description":"Linux capabilities that containers keep beyond the default"},
-    "maxProcesses": {"type":"integer","description":"limit on the processes and threads of a container"},
-    "command": {"type":"array","description":"what each instance runs; empty for the image's command"},
-    "zone": {"type":"string","description":"only workers of this zone; empty for any"},
-    "minSize": {"type":"integer","description":"the fewest instances"},
-    "maxSize": {"type":"integer","description":"0 for the same as minSize"},
-    "scaleOutThreshold": {"type":"number","description":"utilization, from 0 to 1, above which instances are added"},
-    "scaleInThreshold": {"type":"number","description":"utilization below which instances are removed"},
-    "scaleBy": {"type":"string","description":"cpu, or the capacity of one instance, such as requests:100 or connections:500"},
-    "fixedSize": {"type":"integer","description":"a fixed instance count; 0 to autoscale"},
-    "schedules": {"type":"array","description":"minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'"},
-    "port": {"type":"integer","description":"that the load balancers listen on"},
-    "instancePort": {"type":"integer","description":"0 for the same as port"},
-    "protocol": {"type":"string","description":"http balances each request, tcp each connection"},
-    "healthPath": {"type":"string","description":"HTTP path for health checks; empty to only connect"},
-    "tlsPort": {"type":"integer","description":"that serves TLS once the cluster has a domain"},
-    "onlyTls": {"type":"boolean","description":"whether plain HTTP is redirected to TLS"},
-    "drainSeconds": {"type":"integer","description":"how long requests may take to finish before an instance or load balancer stops"},
-    "requestTimeoutSeconds": {"type":"integer","description":"how long a client may take to send its HTTP request"},
-    "maxConnectionsPerClient": {"type":"integer","description":"open connections from one address; 0 for no limit"},
-    "trustedProxies": {"type":"array","description":"addresses or ranges whose forwarded headers are kept"},
-    "healthHost": {"type":"string","description":"the Host header of health checks; empty for the cluster's first domain"},
-    "healthStatus": {"type":"string","description":"the statuses that pass a health check, such as 200-399,401"},
-    "healthIntervalSeconds": {"type":"integer","description":"time between the checks of a healthy instance"},
-    "healthTimeoutSeconds": {"type":"integer","description":"how long an instance may take to answer a check"},
-    "stickySessions": {"type":"boolean","description":"whether a cookie keeps each browser on one instance"},
-    "proxyProtocol": {"type":"string","description":"off, v1 or v2: the PROXY header that gives a tcp cluster the client's address"},
-    "floatingAddress": {"type":"string","description":"a free IPv4 address in the workers' subnet, which one load balancer holds; empty for none"},
-    "dnsName": {"type":"string","description":"a full name, or a label in Covey's or the cloud's DNS zone; empty for its name"},
-    "createBastion": {"type":"boolean","description":"whether its network gets an SSH bastion"},
-    "bastionImage": {"type":"string","description":"id or name; empty for that of the others"},
-    "bastionPort": {"type":"integer","description":"the worker's port for the bastion; 0 for a free one"},
-    "vpnRoute": {"type":"string","description":"id or name of the route that its instances carry inbounds of; empty for none"},
-    "masquerade": {"type":"string","description":"the site that these inbounds look like"},
-    "blockTorrents": {"type":"boolean","description":"whether its inbounds block BitTorrent"},
-    "responseTimeoutSeconds": {"type":"integer","description":"how long an instance may stay silent before or during an HTTP response"},
-    "idleTimeoutSeconds": {"type":"integer","description":"how long a WebSocket or a TCP connection may stay without traffic"},
-    "startupTimeoutSeconds": {"type":"integer","description":"how long an instance may take to become healthy; 0 for 120, in a cloud 600"},
-    "unhealthyTimeoutSeconds": {"type":"integer","description":"how long it may then fail its checks before it is replaced; 0 for the same default"},
-    "shutdownSeconds": {"type":"integer","description":"how long a drained instance has between SIGTERM and SIGKILL"},
-    "releaseCommand": {"type":"string","description":"runs once from each new version before its first instance starts; empty for none"},
-    "releaseTimeoutSeconds": {"type":"integer","description":"how long the release command may take"},
-    "rollout.mode": {"type":"string","description":"lazy keeps existing instances; rolling replaces them"},
-    "rollout.maxSurge": {"type":"integer","description":"extra instances during an update"},
-    "rollout.minReady": {"type":"integer","description":"seconds that a new instance must be healthy before an old one stops"},
-    "rollout.canary": {"type":"integer","description":"how many are replaced before the update pauses; 0 for all"},
-    "rollout.maxUnavailable": {"type":"integer","description":"how many may be missing during an update"},
-    "rebalance": {"type":"boolean","description":"whether instances move to stay spread over zones and workers"},
-  },
   LocateMastersRequest: {
     "credentialHash": {"type":"string","required":true,"description":"The SHA-256 of a valid API token or session cookie, in hex."},
+  },
+  ConfigWriteRequest: {
+    "action": {"type":"string","required":true,"enum":["put","mkdir","update","rename","delete","revert","append"],"description":"The kind of change."},
+    "path": {"type":"string","required":true,"description":"Relative to the root of the configuration files."},
+    "content": {"type":"string","description":"For put: the whole file in base64, at most 1 MiB before encoding. For append: what is added to its current end."},
+    "expectedDigest": {"type":"string","description":"Refuses the change unless the file has this SHA-256. An empty string requires that the path does not exist. For rename, it applies to the target."},
+    "target": {"type":"string","description":"For rename: the new path."},
+    "version": {"type":"integer","description":"For revert: the version to restore. Defaults to the last different content."},
+    "mode": {"type":"integer","description":"Permission bits, at most octal 777."},
+    "owner": {"type":"string","enum":["root","covey"],"description":"The user who owns it."},
+    "group": {"type":"string","enum":["root","covey"],"description":"The group that owns it."},
+    "modifiedAt": {"type":"string","description":"Its modification time."},
+  },
+  ConfigRuleRequest: {
+    "path": {"type":"string","required":true,"description":"A file or directory; empty for the root directory."},
+    "readers": {"type":"string","enum":["all","masters"],"description":"Defaults to all."},
+    "writers": {"type":"string","enum":["all","masters"],"description":"Defaults to masters."},
+    "suffix": {"type":"string","description":"Limits both commands to file names with this ending."},
+    "check": {"type":"string","description":"Shell command that must accept $FILE. It runs as root on the active master."},
+    "onChange": {"type":"string","description":"Shell command that nodes run as root after a change."},
+    "nodes": {"type":"array","description":"Where onChange runs: masters, workers, LABEL=VALUE or node names. Defaults to all."},
   },
   SetMailServerRequest: {
     "server": {"type":"string","required":true,"description":"The SMTP server's host name."},
@@ -4813,15 +4839,40 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "from": {"type":"string","required":true,"description":"The sender's address."},
     "to": {"type":"array","required":true,"description":"The recipients."},
   },
+  CreateWebhookRequest: {
+    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
+    "url": {"type":"string","description":"Where messages are posted. Only its host is shown afterwards, because the rest is often secret."},
+    "secret": {"type":"string","description":"What messages are signed with: whsec_ and 24-64 bytes in base64."},
+    "events": {"type":"boolean","default":true,"description":"Whether it receives the cluster's events."},
+    "severity": {"type":"string","default":"warning","enum":["notice","warning","alarm"],"description":"The lowest severity of the cluster's events that it receives."},
+    "audit": {"type":"boolean","default":false,"description":"Whether it receives the entries of the audit log."},
+    "users": {"type":"boolean","default":false,"description":"Whether it receives users' events: first connected, near the limit, limited, expiring and expired."},
+    "types": {"type":"array","default":[],"description":"The only types of message that it receives, such as node_lost or audit.user.*. Empty for all."},
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
+  },
+  UpdateWebhookRequest: {
+    "name": {"type":"string","description":"Its name: up to 128 printable characters."},
+    "url": {"type":"string","description":"Where messages are posted. Only its host is shown afterwards, because the rest is often secret."},
+    "secret": {"type":"string","description":"What messages are signed with: whsec_ and 24-64 bytes in base64."},
+    "events": {"type":"boolean","description":"Whether it receives the cluster's events."},
+    "severity": {"type":"string","enum":["notice","warning","alarm"],"description":"The lowest severity of the cluster's events that it receives."},
+    "audit": {"type":"boolean","description":"Whether it receives the entries of the audit log."},
+    "users": {"type":"boolean","description":"Whether it receives users' events: first connected, near the limit, limited, expiring and expired."},
+    "types": {"type":"array","description":"The only types of message that it receives, such as node_lost or audit.user.*. Empty for all."},
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
+  },
+  BulkRequest: {
+    "action": {"type":"string","required":true,"description":"'create', 'update', 'delete', or the verb of an action."},
+    "items": {"type":"array","description":"The resources, each with a result of its own."},
+    "filter": {"type":"string","description":"Selects existing resources, as it does in a list."},
+    "body": {"type":"object","description":"The body that a single write would have, for each resource whose item has none."},
+    "csv": {"type":"string","description":"For the action 'csv', instead of items: a file of up to 1.5 MB whose rows are created, or updated by name."},
+  },
+  SetSyslogRequest: {
+    "url": {"type":"string","required":true,"description":"tls://HOST[:PORT], by default port 6514, or tcp://HOST[:PORT], by default port 514."},
+  },
   SetTimeRequest: {
     "time": {"type":"string","description":"The right time. The request is refused if the active master's clock differs from it by more than five minutes."},
-  },
-  SetWebhookRequest: {
-    "url": {"type":"string","required":true,"description":"Where events are posted."},
-    "secret": {"type":"string","required":true,"description":"What messages are signed with: whsec_ and 24-64 bytes in base64."},
-    "severity": {"type":"string","enum":["notice","warning","alarm"],"description":"Minimum severity to send; warning if it is left out."},
-    "audit": {"type":"boolean","description":"Whether to send the entries of the audit log too."},
-    "users": {"type":"boolean","description":"Whether to send users' events too: first connected, near the limit, limited, expiring and expired."},
   },
   SetVirtualIpRequest: {
     "address": {"type":"string","required":true,"description":"An IPv4 address in every master's subnet."},
@@ -4884,12 +4935,8 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "labels": {"type":"object","description":"Labels to set; null removes one."},
     "role": {"type":"string","description":"Must be its present role; other operations change that."},
   },
-  BulkRequest: {
-    "action": {"type":"string","required":true,"description":"'create', 'update', 'delete', or the verb of an action."},
-    "items": {"type":"array","description":"The resources, each with a result of its own."},
-    "filter": {"type":"string","description":"Selects existing resources, as it does in a list."},
-    "body": {"type":"object","description":"The body that a single write would have, for each resource whose item has none."},
-    "csv": {"type":"string","description":"For the action 'csv', instead of items: a file of up to 1.5 MB whose rows are created, or updated by name."},
+  PrepareNodeRequest: {
+    "programs": {"type":"array","enum":["vpn","instances","balancer","machines","backups"],"description":"The work to install programs for. Default: the worker's purposes."},
   },
   AddMasterRequest: {
     "node": {"type":"string","required":true,"description":"Name or id of a worker."},
@@ -4945,6 +4992,70 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "nodes": {"type":"array","description":"Only these nodes."},
     "skip": {"type":"array","description":"Not these nodes."},
     "nodeTimeoutSeconds": {"type":"integer","minimum":10,"maximum":3600,"description":"How long a node may take to be healthy again. Defaults to 180."},
+  },
+  CreateSessionRequest: {
+    "name": {"type":"string","required":true,"description":"The administrator's name."},
+    "password": {"type":"string","required":true,"description":"The administrator's password."},
+    "code": {"type":"string","description":"From their authenticator app, or a recovery code. If it is needed, the refusal is totp_required."},
+  },
+  ChangePasswordRequest: {
+    "old": {"type":"string","required":true,"description":"The present password."},
+    "new": {"type":"string","required":true,"description":"The new one."},
+  },
+  StartOidcLoginRequest: {
+    "origin": {"type":"string","required":true,"description":"The console's scheme, host and port. The provider sends the browser back to /oidc there."},
+  },
+  FinishOidcLoginRequest: {
+    "origin": {"type":"string","required":true,"description":"As at the start."},
+    "code": {"type":"string","required":true,"description":"From the query with which the browser came back."},
+    "state": {"type":"string","required":true,"description":"From the same query."},
+  },
+  SetOidcRequest: {
+    "issuer": {"type":"string","required":true,"description":"The provider's URL, exactly as it names itself."},
+    "clientId": {"type":"string","required":true,"description":"The id of this cluster's client at the provider."},
+    "clientSecret": {"type":"string","description":"Its secret. Default: the stored one, if the issuer and the client stay the same."},
+    "groupsClaim": {"type":"string","description":"The claim that lists a user's groups. Default: groups."},
+    "roles": {"type":"array","required":true,"description":"Who may log in, and with which role."},
+  },
+  ReadmitOidcUserRequest: {
+    "name": {"type":"string","required":true,"description":"The name that their account had."},
+  },
+  SetUpTotpRequest: {
+    "password": {"type":"string","required":true,"description":"The caller's password."},
+    "key": {"type":"string","required":true,"description":"The generated key."},
+    "code": {"type":"string","required":true,"description":"What the app shows for it now."},
+  },
+  RemoveTotpRequest: {
+    "password": {"type":"string","required":true,"description":"The caller's password."},
+    "code": {"type":"string","required":true,"description":"What the app shows now, or a recovery code."},
+  },
+  SetLoginPolicyRequest: {
+    "requireTotp": {"type":"boolean","required":true,"description":"Whether every administrator needs a second factor."},
+  },
+  CreateAdminRequest: {
+    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
+    "role": {"type":"string","enum":["admin","operator","support","viewer","reseller"],"description":"Default: admin."},
+    "password": {"type":"string","description":"Default: a temporary one, which the response shows once."},
+    "maxUsers": {"type":"integer","description":"How many users a reseller may have; 0 for any number."},
+    "maxDataBytes": {"type":"integer","description":"The most traffic of all a reseller's users in a period, and the largest sum of their data limits; 0 for any."},
+    "quotaReset": {"type":"string","description":"When a period of that traffic ends, such as monthly:15, 30d or never. Default: monthly."},
+    "plans": {"type":"array","description":"The only plans that a reseller may sell, on those plans' terms; none for any settings."},
+  },
+  UpdateAdminRequest: {
+    "name": {"type":"string","description":"A new name."},
+    "role": {"type":"string","enum":["admin","operator","support","viewer","reseller"],"description":"Also limits the tokens that they own."},
+    "maxUsers": {"type":"integer","description":"How many users a reseller may have; 0 for any number."},
+    "maxDataBytes": {"type":"integer","description":"The most traffic of all a reseller's users in a period, and the largest sum of their data limits; 0 for any."},
+    "quotaReset": {"type":"string","description":"When a period of that traffic ends, such as monthly:15, 30d or never. Default: monthly."},
+    "plans": {"type":"array","description":"The only plans that a reseller may sell, on those plans' terms; none for any settings."},
+  },
+  CreateTokenRequest: {
+    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
+    "role": {"type":"string","enum":["admin","operator","support","viewer","reseller"],"description":"Default: viewer."},
+    "kinds": {"type":"array","description":"Kinds of resources in the plural, such as users, to which it is limited. Default: all."},
+    "verbs": {"type":"array","enum":["read","create","update","delete"],"description":"What it may do. Actions such as a reset count as update. Default: all."},
+    "owner": {"type":"string","description":"The administrator whose role limits it and with whom it ends. Default: the caller; root has none."},
+    "expiresAt": {"type":"string","description":"Default: never."},
   },
   CreateInboundRequest: {
     "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
@@ -5137,12 +5248,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   PanelRequest: {
     "name": {"type":"string","description":"Its name; required for a new panel."},
     "labels": {"type":"object","description":"Labels to set; null removes one."},
-    "software": {"type":"string","enum":["marzban","pasarguard","remnawave","xui"],"description":"The program that issued the links; required for a new panel."},
-    "enabled": {"type":"boolean","description":"Whether nodes answer the old links. They free the ports if not."},
-    "urls": {"type":"array","description":"An address of old links without the token, such as https://panel.example.org:8000/sub."},
-    "nodes": {"type":"array","description":"A node that answers old links. Default: the masters, and the nodes that a URL names."},
+    "software": {"type":"string","enum":["marzban","pasarguard","remnawave","xui"],"description":"The program that issued the subscription URLs; required for a new panel."},
+    "enabled": {"type":"boolean","description":"Whether nodes serve the imported subscription URLs. They free the ports if not."},
+    "urls": {"type":"array","description":"An imported subscription URL without the token, such as https://panel.example.org:8000/sub."},
+    "nodes": {"type":"array","description":"A node that serves the imported subscription URLs. Default: the masters, and the nodes that a URL names."},
     "signingSecrets": {"type":"array","description":"Up to eight secrets with which the panel signed tokens. They are never returned."},
-    "certificate": {"type":"string","description":"The certificate of the links' hosts, in PEM; empty to show each node's own."},
+    "certificate": {"type":"string","description":"The certificate of the URLs' hosts, in PEM; empty to present each node's own."},
     "privateKey": {"type":"string","description":"The certificate's key, in PEM."},
   },
   RunImportRequest: {
@@ -5153,27 +5264,6 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "urls": {"type":"array","description":"Old links without their tokens; default: what the panel's settings say."},
     "start": {"type":"boolean","description":"Whether the inbounds and old links are on; default: on after a first import, and otherwise unchanged."},
     "anyVersion": {"type":"boolean","description":"Whether to read a version of the panel that Covey does not know."},
-  },
-  ConfigWriteRequest: {
-    "action": {"type":"string","required":true,"enum":["put","mkdir","update","rename","delete","revert","append"],"description":"The kind of change."},
-    "path": {"type":"string","required":true,"description":"Relative to the root of the configuration files."},
-    "content": {"type":"string","description":"For put: the whole file in base64, at most 1 MiB before encoding. For append: what is added to its current end."},
-    "expectedDigest": {"type":"string","description":"Refuses the change unless the file has this SHA-256. An empty string requires that the path does not exist. For rename, it applies to the target."},
-    "target": {"type":"string","description":"For rename: the new path."},
-    "version": {"type":"integer","description":"For revert: the version to restore. Defaults to the last different content."},
-    "mode": {"type":"integer","description":"Permission bits, at most octal 777."},
-    "owner": {"type":"string","enum":["root","covey"],"description":"The user who owns it."},
-    "group": {"type":"string","enum":["root","covey"],"description":"The group that owns it."},
-    "modifiedAt": {"type":"string","description":"Its modification time."},
-  },
-  ConfigRuleRequest: {
-    "path": {"type":"string","required":true,"description":"A file or directory; empty for the root directory."},
-    "readers": {"type":"string","enum":["all","masters"],"description":"Defaults to all."},
-    "writers": {"type":"string","enum":["all","masters"],"description":"Defaults to masters."},
-    "suffix": {"type":"string","description":"Limits both commands to file names with this ending."},
-    "check": {"type":"string","description":"Shell command that must accept $FILE. It runs as root on the active master."},
-    "onChange": {"type":"string","description":"Shell command that nodes run as root after a change."},
-    "nodes": {"type":"array","description":"Where onChange runs: masters, workers, LABEL=VALUE or node names. Defaults to all."},
   },
   CreateImageRequest: {
     "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
@@ -5233,37 +5323,6 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   UpdateNetworkRequest: {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
     "labels": {"type":"object","description":"Labels to set; null removes one."},
-  },
-  AddDomainRequest: {
-    "name": {"type":"string","required":true,"description":"A DNS name with an optional path, such as www.example.org, *.example.org or example.org/api."},
-    "cluster": {"type":"string","description":"The elastic cluster that serves it, unless the URL names one."},
-    "instance": {"type":"string","description":"The single instance that serves it."},
-    "port": {"type":"integer","description":"The port inside that instance. Defaults to the only one that it publishes."},
-    "passthrough": {"type":"boolean","description":"Passes TLS on by server name, for an application that has its own certificate."},
-    "allowHttp": {"type":"boolean","description":"Serves plain HTTP instead of redirecting it."},
-    "directory": {"type":"string","description":"ACME directory URL. Defaults to that of the masters' certificate, or to Let's Encrypt."},
-    "email": {"type":"string","description":"Contact address for the ACME account."},
-    "agree": {"type":"boolean","description":"Accepts the ACME server's terms of service. A request without a certificate implies it."},
-    "certificate": {"type":"string","description":"Certificate chain in PEM format."},
-    "key": {"type":"string","description":"Its unencrypted key, in PEM."},
-  },
-  UpdateDomainRequest: {
-    "allowHttp": {"type":"boolean","description":"Serves plain HTTP instead of redirecting it."},
-    "certificate": {"type":"string","description":"Certificate chain in PEM format, for all paths of the host. It ends renewal by ACME."},
-    "key": {"type":"string","description":"Its unencrypted key, in PEM."},
-  },
-  CreateCloudRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "secret": {"type":"string","required":true,"description":"The user's password, or the application credential's secret."},
-    "authUrl": {"type":"string","required":true,"description":"Keystone URL, such as https://cloud.example.org:5000/v3."},
-    "region": {"type":"string","description":"The cloud's region, if it has several."},
-    "user": {"type":"string","required":true,"description":"A user's name, or the id of an application credential."},
-    "domain": {"type":"string","description":"Domain of the user and the project; none with an application credential."},
-    "project": {"type":"string","description":"The project to work in; none with an application credential."},
-    "network": {"type":"string","required":true,"description":"Default network for servers."},
-    "publicNetwork": {"type":"string","description":"External network for public addresses."},
-    "dnsZone": {"type":"string","description":"DNS zone for cluster names."},
-    "caCertificate": {"type":"string","description":"CA certificates in PEM format, if the cloud uses a private CA."},
   },
   CreateInstanceRequest: {
     "name": {"type":"string","required":true,"description":"Its name."},
@@ -5386,9 +5445,6 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "maxBytesPerSecond": {"type":"integer","description":"Limits the copy of each disk, and that of the memory."},
     "maxPauseSeconds": {"type":"integer","minimum":1,"maximum":86400,"description":"The migration of a container fails instead of stopping it for longer."},
   },
-  PrepareNodeRequest: {
-    "programs": {"type":"array","enum":["vpn","instances","balancer","machines","backups"],"description":"The work to install programs for. Default: the worker's purposes."},
-  },
   CopyInstanceRequest: {
     "name": {"type":"string","required":true,"description":"The new instance's name."},
     "node": {"type":"string","description":"The worker that gets its volumes. Default: the worker that has the data, or else the one with the most room."},
@@ -5433,71 +5489,92 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "volume": {"type":"string","description":"The volume's name when it was saved. Default: the root disk, or the volume that a container had mounted there."},
     "partition": {"type":"integer","minimum":1,"maximum":128,"description":"Default: the first that has the path."},
   },
-  CreateSessionRequest: {
-    "name": {"type":"string","required":true,"description":"The administrator's name."},
-    "password": {"type":"string","required":true,"description":"The administrator's password."},
-    "code": {"type":"string","description":"From their authenticator app, or a recovery code. If it is needed, the refusal is totp_required."},
+  SimulateScalingRequest: {
+    "load": {"type":"array","required":true,"description":"The total load over time, in steps."},
+    "minutes": {"type":"integer","minimum":1,"maximum":10080,"description":"Length of the simulation; default: 60."},
+    "cloud": {"type":"string","description":"id or name of the cloud that it runs in; empty for the cluster's own workers"},
+    "image": {"type":"string","description":"id or name"},
+    "flavor": {"type":"string","description":"id or name"},
+    "backendNetwork": {"type":"string","description":"that its instances are in; empty for none, in a cloud for its usual one"},
+    "keypair": {"type":"string","description":"whose key can log in to them; of the cloud if it runs there"},
+    "capabilities": {"type":"array","description":"Linux capabilities that containers keep beyond the default"},
+    "maxProcesses": {"type":"integer","description":"limit on the processes and threads of a container"},
+    "command": {"type":"array","description":"what each instance runs; empty for the image's command"},
+    "zone": {"type":"string","description":"only workers of this zone; empty for any"},
+    "minSize": {"type":"integer","description":"the fewest instances"},
+    "maxSize": {"type":"integer","description":"0 for the same as minSize"},
+    "scaleOutThreshold": {"type":"number","description":"utilization, from 0 to 1, above which instances are added"},
+    "scaleInThreshold": {"type":"number","description":"utilization below which instances are removed"},
+    "scaleBy": {"type":"string","description":"cpu, or the capacity of one instance, such as requests:100 or connections:500"},
+    "fixedSize": {"type":"integer","description":"a fixed instance count; 0 to autoscale"},
+    "schedules": {"type":"array","description":"minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'"},
+    "port": {"type":"integer","description":"that the load balancers listen on"},
+    "instancePort": {"type":"integer","description":"0 for the same as port"},
+    "protocol": {"type":"string","description":"http balances each request, tcp each connection"},
+    "healthPath": {"type":"string","description":"HTTP path for health checks; empty to only connect"},
+    "tlsPort": {"type":"integer","description":"that serves TLS once the cluster has a domain"},
+    "onlyTls": {"type":"boolean","description":"whether plain HTTP is redirected to TLS"},
+    "drainSeconds": {"type":"integer","description":"how long requests may take to finish before an instance or load balancer stops"},
+    "requestTimeoutSeconds": {"type":"integer","description":"how long a client may take to send its HTTP request"},
+    "maxConnectionsPerClient": {"type":"integer","description":"open connections from one address; 0 for no limit"},
+    "trustedProxies": {"type":"array","description":"addresses or ranges whose forwarded headers are kept"},
+    "healthHost": {"type":"string","description":"the Host header of health checks; empty for the cluster's first domain"},
+    "healthStatus": {"type":"string","description":"the statuses that pass a health check, such as 200-399,401"},
+    "healthIntervalSeconds": {"type":"integer","description":"time between the checks of a healthy instance"},
+    "healthTimeoutSeconds": {"type":"integer","description":"how long an instance may take to answer a check"},
+    "stickySessions": {"type":"boolean","description":"whether a cookie keeps each browser on one instance"},
+    "proxyProtocol": {"type":"string","description":"off, v1 or v2: the PROXY header that gives a tcp cluster the client's address"},
+    "floatingAddress": {"type":"string","description":"a free IPv4 address in the workers' subnet, which one load balancer holds; empty for none"},
+    "dnsName": {"type":"string","description":"a full name, or a label in Covey's or the cloud's DNS zone; empty for its name"},
+    "createBastion": {"type":"boolean","description":"whether its network gets an SSH bastion"},
+    "bastionImage": {"type":"string","description":"id or name; empty for that of the others"},
+    "bastionPort": {"type":"integer","description":"the worker's port for the bastion; 0 for a free one"},
+    "vpnRoute": {"type":"string","description":"id or name of the route that its instances carry inbounds of; empty for none"},
+    "masquerade": {"type":"string","description":"the site that these inbounds look like"},
+    "blockTorrents": {"type":"boolean","description":"whether its inbounds block BitTorrent"},
+    "responseTimeoutSeconds": {"type":"integer","description":"how long an instance may stay silent before or during an HTTP response"},
+    "idleTimeoutSeconds": {"type":"integer","description":"how long a WebSocket or a TCP connection may stay without traffic"},
+    "startupTimeoutSeconds": {"type":"integer","description":"how long an instance may take to become healthy; 0 for 120, in a cloud 600"},
+    "unhealthyTimeoutSeconds": {"type":"integer","description":"how long it may then fail its checks before it is replaced; 0 for the same default"},
+    "shutdownSeconds": {"type":"integer","description":"how long a drained instance has between SIGTERM and SIGKILL"},
+    "releaseCommand": {"type":"string","description":"runs once from each new version before its first instance starts; empty for none"},
+    "releaseTimeoutSeconds": {"type":"integer","description":"how long the release command may take"},
+    "rollout.mode": {"type":"string","description":"lazy keeps existing instances; rolling replaces them"},
+    "rollout.maxSurge": {"type":"integer","description":"extra instances during an update"},
+    "rollout.minReady": {"type":"integer","description":"seconds that a new instance must be healthy before an old one stops"},
+    "rollout.canary": {"type":"integer","description":"how many are replaced before the update pauses; 0 for all"},
+    "rollout.maxUnavailable": {"type":"integer","description":"how many may be missing during an update"},
+    "rebalance": {"type":"boolean","description":"whether instances move to stay spread over zones and workers"},
   },
-  ChangePasswordRequest: {
-    "old": {"type":"string","required":true,"description":"The present password."},
-    "new": {"type":"string","required":true,"description":"The new one."},
+  AddDomainRequest: {
+    "name": {"type":"string","required":true,"description":"A DNS name with an optional path, such as www.example.org, *.example.org or example.org/api."},
+    "cluster": {"type":"string","description":"The elastic cluster that serves it, unless the URL names one."},
+    "instance": {"type":"string","description":"The single instance that serves it."},
+    "port": {"type":"integer","description":"The port inside that instance. Defaults to the only one that it publishes."},
+    "passthrough": {"type":"boolean","description":"Passes TLS on by server name, for an application that has its own certificate."},
+    "allowHttp": {"type":"boolean","description":"Serves plain HTTP instead of redirecting it."},
+    "directory": {"type":"string","description":"ACME directory URL. Defaults to that of the masters' certificate, or to Let's Encrypt."},
+    "email": {"type":"string","description":"Contact address for the ACME account."},
+    "agree": {"type":"boolean","description":"Accepts the ACME server's terms of service. A request without a certificate implies it."},
+    "certificate": {"type":"string","description":"Certificate chain in PEM format."},
+    "key": {"type":"string","description":"Its unencrypted key, in PEM."},
   },
-  StartOidcLoginRequest: {
-    "origin": {"type":"string","required":true,"description":"The console's scheme, host and port. The provider sends the browser back to /oidc there."},
+  UpdateDomainRequest: {
+    "allowHttp": {"type":"boolean","description":"Serves plain HTTP instead of redirecting it."},
+    "certificate": {"type":"string","description":"Certificate chain in PEM format, for all paths of the host. It ends renewal by ACME."},
+    "key": {"type":"string","description":"Its unencrypted key, in PEM."},
   },
-  FinishOidcLoginRequest: {
-    "origin": {"type":"string","required":true,"description":"As at the start."},
-    "code": {"type":"string","required":true,"description":"From the query with which the browser came back."},
-    "state": {"type":"string","required":true,"description":"From the same query."},
-  },
-  SetOidcRequest: {
-    "issuer": {"type":"string","required":true,"description":"The provider's URL, exactly as it names itself."},
-    "clientId": {"type":"string","required":true,"description":"The id of this cluster's client at the provider."},
-    "clientSecret": {"type":"string","description":"Its secret. Default: the stored one, if the issuer and the client stay the same."},
-    "groupsClaim": {"type":"string","description":"The claim that lists a user's groups. Default: groups."},
-    "roles": {"type":"array","required":true,"description":"Who may log in, and with which role."},
-  },
-  ReadmitOidcUserRequest: {
-    "name": {"type":"string","required":true,"description":"The name that their account had."},
-  },
-  SetUpTotpRequest: {
-    "password": {"type":"string","required":true,"description":"The caller's password."},
-    "key": {"type":"string","required":true,"description":"The generated key."},
-    "code": {"type":"string","required":true,"description":"What the app shows for it now."},
-  },
-  RemoveTotpRequest: {
-    "password": {"type":"string","required":true,"description":"The caller's password."},
-    "code": {"type":"string","required":true,"description":"What the app shows now, or a recovery code."},
-  },
-  SetLoginPolicyRequest: {
-    "requireTotp": {"type":"boolean","required":true,"description":"Whether every administrator needs a second factor."},
-  },
-  CreateAdminRequest: {
+  CreateCloudRequest: {
     "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "role": {"type":"string","enum":["admin","operator","support","viewer","reseller"],"description":"Default: admin."},
-    "password": {"type":"string","description":"Default: a temporary one, which the response shows once."},
-    "maxUsers": {"type":"integer","description":"How many users a reseller may have; 0 for any number."},
-    "maxDataBytes": {"type":"integer","description":"The most traffic of all a reseller's users in a period, and the largest sum of their data limits; 0 for any."},
-    "quotaReset": {"type":"string","description":"When a period of that traffic ends, such as monthly:15, 30d or never. Default: monthly."},
-    "plans": {"type":"array","description":"The only plans that a reseller may sell, on those plans' terms; none for any settings."},
-  },
-  UpdateAdminRequest: {
-    "name": {"type":"string","description":"A new name."},
-    "role": {"type":"string","enum":["admin","operator","support","viewer","reseller"],"description":"Also limits the tokens that they own."},
-    "maxUsers": {"type":"integer","description":"How many users a reseller may have; 0 for any number."},
-    "maxDataBytes": {"type":"integer","description":"The most traffic of all a reseller's users in a period, and the largest sum of their data limits; 0 for any."},
-    "quotaReset": {"type":"string","description":"When a period of that traffic ends, such as monthly:15, 30d or never. Default: monthly."},
-    "plans": {"type":"array","description":"The only plans that a reseller may sell, on those plans' terms; none for any settings."},
-  },
-  CreateTokenRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "role": {"type":"string","enum":["admin","operator","support","viewer","reseller"],"description":"Default: viewer."},
-    "kinds": {"type":"array","description":"Kinds of resources in the plural, such as users, to which it is limited. Default: all."},
-    "verbs": {"type":"array","enum":["read","create","update","delete"],"description":"What it may do. Actions such as a reset count as update. Default: all."},
-    "owner": {"type":"string","description":"The administrator whose role limits it and with whom it ends. Default: the caller; root has none."},
-    "expiresAt": {"type":"string","description":"Default: never."},
-  },
-  SetSyslogRequest: {
-    "url": {"type":"string","required":true,"description":"tls://HOST[:PORT], by default port 6514, or tcp://HOST[:PORT], by default port 514."},
+    "secret": {"type":"string","required":true,"description":"The user's password, or the application credential's secret."},
+    "authUrl": {"type":"string","required":true,"description":"Keystone URL, such as https://cloud.example.org:5000/v3."},
+    "region": {"type":"string","description":"The cloud's region, if it has several."},
+    "user": {"type":"string","required":true,"description":"A user's name, or the id of an application credential."},
+    "domain": {"type":"string","description":"Domain of the user and the project; none with an application credential."},
+    "project": {"type":"string","description":"The project to work in; none with an application credential."},
+    "network": {"type":"string","required":true,"description":"Default network for servers."},
+    "publicNetwork": {"type":"string","description":"External network for public addresses."},
+    "dnsZone": {"type":"string","description":"DNS zone for cluster names."},
+    "caCertificate": {"type":"string","description":"CA certificates in PEM format, if the cloud uses a private CA."},
   },
 };

@@ -44,6 +44,7 @@ export const sections: Section[] = [
     to: "/settings/administrators",
     Item: page(() => import("~/pages/settings/Administrators"), "Item"),
   },
+  { to: "/settings/webhooks", Item: page(() => import("~/pages/settings/Webhooks"), "Item") },
   { to: "/settings/tokens", Item: page(() => import("~/pages/settings/Tokens"), "Item") },
   {
     to: "/settings/join-strings",

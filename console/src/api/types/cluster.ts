@@ -5,7 +5,6 @@ export type {
   Elastic,
   ElasticMetrics,
   Domain,
-  Webhook,
   Time,
   Node,
   NodeHistory,

@@ -6,6 +6,7 @@ import { apiPath } from "~/api/paths";
 import type { Cluster } from "~/api/types/cluster";
 import { useSession } from "~/app/session";
 import { useItems } from "~/live/hooks";
+import { useList } from "~/live/useList";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
 import { cx } from "~/util/cx";
@@ -42,6 +43,7 @@ function Guide(props: { cluster: Cluster; onHide(): void }) {
     images: useItems("images").items.length,
     flavors: useItems("flavors").items.length,
     instances: useItems("instances").items.length,
+    webhooks: useList(apiPath("webhooks")).items?.length ?? 0,
     backups: backups.data?.to !== undefined,
   });
   // Most clusters do only one of the two.

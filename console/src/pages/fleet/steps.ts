@@ -22,9 +22,10 @@ export function tracksOf(of: {
   images: number;
   flavors: number;
   instances: number;
+  webhooks: number;
   backups: boolean;
 }): { vpn: Track; service: Track; safety: Track } {
-  const { counts, mail, webhook } = of.cluster;
+  const { counts, mail } = of.cluster;
   const vpn = [
     {
       title: "Open an inbound",
@@ -82,7 +83,7 @@ export function tracksOf(of: {
       title: "Receive alarms",
       text: "By mail or through a webhook.",
       to: "/settings/alerts",
-      done: mail !== undefined || webhook !== undefined,
+      done: mail !== undefined || of.webhooks > 0,
     },
   ];
   return {

@@ -77,21 +77,19 @@ test("mail is set up and tested", async ({ page, enter }) => {
 
 test("a webhook is set up, and its secret is shown once", async ({ page, enter }) => {
   await enter("/settings/alerts");
-  const send = page.getByRole("button", { name: "Send a test event" });
-  await expect(send).toHaveAttribute("aria-disabled", "true");
-  const address = page.getByLabel("Address");
+  await page.getByRole("button", { name: "New webhook" }).click();
+  await dialogOf(page).getByLabel("Name").fill("pager");
+  const address = dialogOf(page).getByLabel("URL");
   await address.fill("http://alerts.example.org");
-  await page.getByRole("button", { name: "Save the address" }).click();
+  await page.getByRole("button", { name: "Create webhook" }).click();
   await expect(address).toHaveAccessibleDescription(/https:/);
   await address.fill(`http://127.0.0.1:${await webhookReceiver()}/covey`);
-  await page.getByRole("button", { name: "Save the address" }).click();
+  await page.getByRole("button", { name: "Create webhook" }).click();
   await expect(dialogOf(page)).toContainText("whsec_");
   await dialogOf(page).getByRole("button", { name: "I have saved it" }).click();
-  await expect(page.getByText("Events go to 127.0.0.1.")).toBeVisible();
-  await send.click();
+  await page.getByRole("link", { name: "pager" }).click();
+  await page.getByRole("button", { name: "Send a test event" }).click();
   await expect(page.getByText("HTTP status 204")).toBeVisible();
-  await page.getByRole("button", { name: "Send no more events" }).click();
-  await expect(send).toHaveAttribute("aria-disabled", "true");
 });
 
 test("a syslog server is tried before it is saved", async ({ page, enter }) => {

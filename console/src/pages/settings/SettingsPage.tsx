@@ -22,7 +22,7 @@ import styles from "./SettingsPage.module.css";
 import { Syslog } from "./Syslog";
 import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
-import { Webhook } from "./Webhook";
+import { Webhooks } from "./Webhooks";
 
 export default function SettingsPage() {
   useTitle("Settings");
@@ -75,7 +75,7 @@ export default function SettingsPage() {
           element={
             <>
               <Mail />
-              <Webhook />
+              <Webhooks />
             </>
           }
         />

@@ -2,43 +2,51 @@ package dev.covey.cli;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.command.AccountCommands;
-import dev.covey.cli.command.AddressCommands;
-import dev.covey.cli.command.ApplyCommand;
-import dev.covey.cli.command.BackupCommands;
-import dev.covey.cli.command.CertCommands;
-import dev.covey.cli.command.CloudCommands;
-import dev.covey.cli.command.ClusterCommands;
 import dev.covey.cli.command.CommandGroup;
+import dev.covey.cli.command.CommandLineState;
 import dev.covey.cli.command.CompletionCommand;
-import dev.covey.cli.command.ConfigCommands;
-import dev.covey.cli.command.DomainCommands;
-import dev.covey.cli.command.ExportCommand;
 import dev.covey.cli.command.FieldRefusals;
-import dev.covey.cli.command.FirewallCommands;
-import dev.covey.cli.command.FlavorCommands;
-import dev.covey.cli.command.ImageCommands;
-import dev.covey.cli.command.InboundCommands;
-import dev.covey.cli.command.InstanceBackupCommands;
-import dev.covey.cli.command.InstanceCommands;
-import dev.covey.cli.command.InstanceDomainCommands;
 import dev.covey.cli.command.KindCommands;
-import dev.covey.cli.command.MailCommands;
-import dev.covey.cli.command.MasterCommands;
-import dev.covey.cli.command.NodeCommands;
-import dev.covey.cli.command.OidcCommands;
-import dev.covey.cli.command.OperationCommands;
-import dev.covey.cli.command.PoolCommands;
-import dev.covey.cli.command.QuorumCommands;
-import dev.covey.cli.command.RepositoryCommands;
-import dev.covey.cli.command.RootCommand;
-import dev.covey.cli.command.StandbyCommands;
-import dev.covey.cli.command.SyslogCommands;
-import dev.covey.cli.command.TimeCommands;
-import dev.covey.cli.command.UpgradeCommands;
-import dev.covey.cli.command.UserCommands;
-import dev.covey.cli.command.VolumeCommands;
-import dev.covey.cli.command.WebhookCommands;
+import dev.covey.cli.command.WriteHook;
+import dev.covey.cli.command.cluster.ApplyCommand;
+import dev.covey.cli.command.cluster.DrainWaiter;
+import dev.covey.cli.command.cluster.ExportCommand;
+import dev.covey.cli.command.cluster.MasterCommands;
+import dev.covey.cli.command.cluster.NodeCommands;
+import dev.covey.cli.command.cluster.OperationCommands;
+import dev.covey.cli.command.cluster.QuorumCommands;
+import dev.covey.cli.command.cluster.RootCommand;
+import dev.covey.cli.command.cluster.StandbyCommands;
+import dev.covey.cli.command.cluster.TimeCommands;
+import dev.covey.cli.command.cluster.UpgradeCommands;
+import dev.covey.cli.command.cluster.administrators.AccountCommands;
+import dev.covey.cli.command.cluster.administrators.OidcCommands;
+import dev.covey.cli.command.cluster.backups.BackupCommands;
+import dev.covey.cli.command.cluster.files.ConfigCommands;
+import dev.covey.cli.command.cluster.settings.AddressCommands;
+import dev.covey.cli.command.cluster.settings.CertCommands;
+import dev.covey.cli.command.cluster.settings.FirewallCommands;
+import dev.covey.cli.command.cluster.settings.MailCommands;
+import dev.covey.cli.command.cluster.settings.SyslogCommands;
+import dev.covey.cli.command.cluster.settings.WebhookCommands;
+import dev.covey.cli.command.elastic.CloudCommands;
+import dev.covey.cli.command.elastic.CloudLoginOptions;
+import dev.covey.cli.command.elastic.ClusterCommands;
+import dev.covey.cli.command.elastic.DomainCommands;
+import dev.covey.cli.command.elastic.InstanceDomainCommands;
+import dev.covey.cli.command.guests.FlavorCommands;
+import dev.covey.cli.command.guests.ImageCommands;
+import dev.covey.cli.command.guests.InstanceBackupCommands;
+import dev.covey.cli.command.guests.InstanceCommands;
+import dev.covey.cli.command.guests.InstanceDeletion;
+import dev.covey.cli.command.guests.InstanceWrites;
+import dev.covey.cli.command.guests.PoolCommands;
+import dev.covey.cli.command.guests.RepositoryCommands;
+import dev.covey.cli.command.guests.SecretWrites;
+import dev.covey.cli.command.guests.VolumeCommands;
+import dev.covey.cli.command.guests.VolumeWaiter;
+import dev.covey.cli.command.vpn.InboundCommands;
+import dev.covey.cli.command.vpn.UserCommands;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.ProblemException;
 import java.lang.reflect.Method;
@@ -95,7 +103,7 @@ public final class CliFactory {
         commands.put("config", () -> group.apply(new ConfigCommands()));
         commands.put("mail", () -> group.apply(new MailCommands()));
         commands.put("firewall", () -> group.apply(new FirewallCommands()));
-        commands.put("webhook", () -> group.apply(new WebhookCommands()));
+
         commands.put("oidc", () -> group.apply(new OidcCommands()));
         commands.put("syslog", () -> group.apply(new SyslogCommands()));
         commands.put("master", () -> group.apply(new MasterCommands(clock)));
@@ -105,7 +113,11 @@ public final class CliFactory {
         for (String kind : KindCommands.names()) {
             commands.put(
                     kind,
-                    () -> KindCommands.group(kind, handWritten(kind, clock).map(CommandGroup::new), wanted, clock));
+                    () -> KindCommands.group(
+                            kind,
+                            handWritten(kind, clock).map(CommandGroup::new),
+                            verb -> hook(kind, verb, clock),
+                            wanted));
         }
         Supplier<CommandLine> instances = Objects.requireNonNull(commands.get("instance"));
         commands.put("instance", () -> {
@@ -138,8 +150,27 @@ public final class CliFactory {
                     case "instance" -> new InstanceCommands(clock);
                     case "node" -> new NodeCommands(clock);
                     case "pool" -> new PoolCommands(clock);
+                    case "webhook" -> new WebhookCommands();
                     case "user" -> new UserCommands();
                     case "volume" -> new VolumeCommands(clock);
+                    default -> null;
+                });
+    }
+
+    /** Returns a new hook for a derived write, if the write has one. */
+    private static Optional<WriteHook> hook(String kind, String verb, InstantSource clock) {
+        return Optional.ofNullable(
+                switch (kind + " " + verb) {
+                    case "webhook create" -> new WebhookCommands.Create();
+                    case "cloud create" -> new CloudLoginOptions();
+                    case "instance create" -> new InstanceWrites.Create(clock);
+                    case "instance update" -> new InstanceWrites.Update(clock);
+                    case "instance delete" -> new InstanceDeletion();
+                    case "node drain", "node maintenance" -> new DrainWaiter(clock);
+                    case "secret create" -> new SecretWrites.Create();
+                    case "secret update" -> new SecretWrites.Update();
+                    case "secret rotate" -> new SecretWrites.Rotate();
+                    case "volume create", "volume update" -> new VolumeWaiter(clock);
                     default -> null;
                 });
     }
@@ -253,7 +284,7 @@ public final class CliFactory {
         CommandSpec command = line.getCommandSpec();
         return switch (e) {
             case CliException thrown -> {
-                CliException error = RootCommand.historyOf(command).qualify(thrown);
+                CliException error = CommandLineState.historyOf(command).qualify(thrown);
                 yield printError(line, FieldRefusals.message(command, error).replace('\n', '?'), error.exit());
             }
             case ProblemException problem ->

@@ -123,7 +123,7 @@ final class AnswersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"webhook show", "mail show", "syslog show", "user list --cluster other"})
+    @ValueSource(strings = {"mail show", "syslog show", "user list --cluster other"})
     void whatAnOutdatedAnswerLacksIsNotDenied(String command) {
         assertThat(CliRunner.run(directory, command.split(" ")).exit()).isEqualTo(3);
         master.stale = true;

@@ -25,7 +25,7 @@ public final class ImportReportText {
                         .sorted(Comparator.comparing(user -> !user.notes().isEmpty()))
                         .flatMap(user -> item(user, "was ")));
         section(lines, "Inbounds:", report.inbounds().stream().flatMap(inbound -> item(inbound, "")));
-        section(lines, "Old links:", report.urls().stream());
+        section(lines, "Imported subscription URLs:", report.urls().stream());
         section(lines, "Files that were read:", report.files().stream());
         section(lines, "What changes:", findings(report, false));
         section(lines, "What cannot come:", findings(report, true));

@@ -88,7 +88,7 @@ final class LinkImport {
         if (!body.has("certificate") && urls.stream().anyMatch(url -> url.startsWith("https:"))) {
             notes.add(
                     ImportNote.changed(
-                            "No certificate was found for the old links, so they show the node's own. Apps need one that is valid for the old name."));
+                            "No certificate was found for the imported subscription URLs, so each node presents its own. Apps need one that is valid for the old name."));
         }
         if (!inbounds.workers.stream().allMatch(LinkImport::isMaster)) {
             body.set(
@@ -116,7 +116,7 @@ final class LinkImport {
         if (links.urls().stream().anyMatch(UNKNOWN_HOST.asPredicate())) {
             notes.add(
                     ImportNote.changed(
-                            "The panel's files do not name the address of its links. Compare the one shown with a user's link, and give the right one if they differ."));
+                            "The panel's files do not name the address of its subscription URLs. Compare the one shown with a user's URL, and give the right one if they differ."));
         }
         String host = workerAddress.contains(":") ? "[" + workerAddress + "]" : workerAddress;
         return links.urls().stream()

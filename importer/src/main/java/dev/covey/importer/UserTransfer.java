@@ -91,8 +91,9 @@ final class UserTransfer {
                 user.notes());
         entries.add(entry);
         if (renamed && known == null) {
-            entry.notes.add(ImportNote.changed(
-                    "The name is taken or not allowed in Covey, so the user gets another. Links are not affected."));
+            entry.notes.add(
+                    ImportNote.changed(
+                            "The name is taken or not allowed in Covey, so the user gets another. Subscription URLs are not affected."));
         }
         ObjectNode body = translator.body(user, entry.notes);
         // A dry run cannot refer to the panel, a route or an owner that the plan has not created.

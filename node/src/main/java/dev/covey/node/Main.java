@@ -1,7 +1,7 @@
 package dev.covey.node;
 
 import dev.covey.cli.CliFactory;
-import dev.covey.cli.command.RootCommand;
+import dev.covey.cli.command.cluster.RootCommand;
 import dev.covey.node.command.NodeCommandLine;
 import dev.covey.node.doctor.LocalStatus;
 import dev.covey.node.program.BuildVersion;

@@ -1,5 +1,6 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
@@ -23,7 +24,7 @@ record ApplyExecutor(
         OutputPrinter output,
         InstantSource clock,
         Duration timeout,
-        Supplier<Optional<ObjectNode>> sshLogin) {
+        Supplier<Optional<Api.ApplyFirewallRequest.Ssh>> sshLogin) {
 
     private static final int ACCEPTED = 202;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -46,7 +47,8 @@ record ApplyExecutor(
         Optional<String> operation = operation(client.delete(inventory.path(kind, view)));
         if (kind == DeclaredKind.CLUSTER) {
             // Its draining instances still use the image and the network, which may be deleted next.
-            new InstanceRemoval(client, timeout).awaitCluster(view.path("id").asString());
+            new InstanceRemoval(client, timeout)
+                    .awaitCluster(Api.Cluster.of(view).id());
         }
         return operation;
     }
@@ -54,14 +56,19 @@ record ApplyExecutor(
     private Optional<String> replace(DeclaredKind kind, ObjectNode fields) {
         ObjectNode body = fields.deepCopy();
         if (kind == DeclaredKind.FIREWALL) {
-            inventory.find(kind, "").ifPresent(view -> body.set("baseVersion", view.path("version")));
-            sshLogin.get().ifPresent(login -> body.set("ssh", login));
+            inventory
+                    .find(kind, "")
+                    .ifPresent(view -> body.set(
+                            Api.ApplyFirewallRequest.BASE_VERSION,
+                            Api.Firewall.of(view).versionJson()));
+            sshLogin.get().ifPresent(Api.ApplyFirewallRequest.of(body)::ssh);
         }
-        JsonNode pending = client.put(kind.path(), body).json().path("pending");
-        if (pending.isObject()) {
+        Api.PendingFirewall pending =
+                Api.Firewall.of(client.put(kind.path(), body)).pending();
+        if (pending.exists()) {
             output.note(("The firewall change is rolled back in %s seconds. To keep it, run 'covey firewall confirm'"
                             + " from a new SSH login or another machine.")
-                    .formatted(CellFormatter.text(pending.path("remainingSeconds"))));
+                    .formatted(CellFormatter.text(pending.remainingSecondsJson())));
         }
         return Optional.empty();
     }
@@ -97,8 +104,9 @@ record ApplyExecutor(
     }
 
     private ApiReply patch(DeclaredKind kind, JsonNode view, ObjectNode patch) {
-        if (kind == DeclaredKind.REPOSITORY && !patch.path("instances").isEmpty()) {
-            awaitPlacement(patch.path("instances"));
+        if (kind == DeclaredKind.REPOSITORY
+                && !Api.ScheduleRepositoryRequest.of(patch).instancesJson().isEmpty()) {
+            awaitPlacement(Api.ScheduleRepositoryRequest.of(patch).instancesJson());
         }
         if (kind == DeclaredKind.SECRET) {
             inventory.invalidate(DeclaredKind.INSTANCE);
@@ -113,13 +121,12 @@ record ApplyExecutor(
     /** Returns the revision that the plan saw, unless this run has changed it by giving a secret a new value. */
     private long revision(DeclaredKind kind, JsonNode view) {
         boolean usesSecrets = inventory
-                .value(kind, view, "secrets")
+                .value(kind, view, Api.UpdateInstanceRequest.SECRETS)
                 .filter(all -> !all.isEmpty())
                 .isPresent();
-        JsonNode latest = usesSecrets
-                ? inventory.find(kind, view.path("name").asString("")).orElse(view)
-                : view;
-        return latest.path("revision").asLong(0);
+        JsonNode latest =
+                usesSecrets ? inventory.find(kind, Api.Resource.of(view).name()).orElse(view) : view;
+        return Api.Resource.of(latest).revision();
     }
 
     /** A backup schedule takes an instance only once it has a worker. After the timeout, the API refuses. */
@@ -133,15 +140,15 @@ record ApplyExecutor(
     private boolean isAnyUnplaced(JsonNode names) {
         inventory.invalidate(DeclaredKind.INSTANCE);
         return inventory
-                .named("instances", names)
+                .named(Api.ScheduleRepositoryRequest.INSTANCES, names)
                 .valueStream()
                 .flatMap(name -> inventory.find(DeclaredKind.INSTANCE, name.asString("")).stream())
-                .anyMatch(view -> FieldComparison.isEmpty(view.at("/status/node")));
+                .anyMatch(view -> Api.Instance.of(view).status().node().isEmpty());
     }
 
     private static Optional<String> operation(ApiReply reply) {
         return reply.status() == ACCEPTED
-                ? Optional.of(CellFormatter.text(reply.json().path("id")))
+                ? Optional.of(CellFormatter.text(Api.Operation.of(reply).id()))
                 : Optional.empty();
     }
 
@@ -149,8 +156,8 @@ record ApplyExecutor(
         Instant end = clock.instant().plus(timeout);
         String path = DeclaredKind.SETTINGS.path() + "/operations/" + ApiClient.encodeSegment(id);
         do {
-            JsonNode status = client.get(path).json().path("status");
-            String state = status.path("state").asString("");
+            Api.Operation.Status status = Api.Operation.of(client.get(path)).status();
+            String state = status.state();
             if (state.equals("Succeeded")) {
                 return;
             }
@@ -158,7 +165,7 @@ record ApplyExecutor(
                 throw new CliException(
                         ExitCode.FAILED,
                         "%s: %s (see 'covey operation show %s')."
-                                .formatted(state, CellFormatter.text(status.path("result")), id));
+                                .formatted(state, CellFormatter.text(status.result()), id));
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         } while (clock.instant().isBefore(end));

@@ -1,5 +1,6 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
@@ -7,7 +8,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +23,7 @@ final class ApplyPlanner {
     private final ClusterInventory inventory;
     private final ExternalValues external;
     private final ManifestErrors errors;
-    private final Set<DeclaredKind> updated = EnumSet.noneOf(DeclaredKind.class);
+    private final Set<DeclaredKind> updated = new HashSet<>();
     private boolean anyCreated;
 
     ApplyPlanner(ClusterInventory inventory, ExternalValues external, ManifestErrors errors) {
@@ -50,7 +51,7 @@ final class ApplyPlanner {
         if (references.prunes(DeclaredKind.ADMIN) && manifests.stream().noneMatch(this::isFullAdministrator)) {
             errors.add("--prune", "The files must declare an administrator with the role 'admin', or none at all.");
         }
-        for (DeclaredKind kind : List.of(DeclaredKind.values()).reversed()) {
+        for (DeclaredKind kind : DeclaredKind.all().reversed()) {
             if (references.prunes(kind)) {
                 inventory.all(kind).values().stream()
                         .filter(view -> references.isPruned(kind, view))
@@ -61,11 +62,11 @@ final class ApplyPlanner {
     }
 
     private boolean isFullAdministrator(ResourceManifest manifest) {
-        JsonNode source = manifest.fields().has("role")
+        JsonNode source = manifest.fields().has(Api.CreateAdminRequest.ROLE)
                 ? manifest.fields()
                 : inventory.find(manifest.kind(), manifest.name()).orElse(manifest.fields());
         return manifest.kind() == DeclaredKind.ADMIN
-                && source.path("role").asString("admin").equals("admin");
+                && Api.Admin.of(source).roleJson().asString("admin").equals("admin");
     }
 
     private Optional<PlannedChange> compare(ResourceManifest manifest, boolean resend) {
@@ -100,12 +101,12 @@ final class ApplyPlanner {
                 ApiReply reply = change.kind().isReplaced()
                         ? client.put(path, update.patch())
                         : client.patch(path, update.patch());
-                if (wouldShow(change, update) && changesNothing(reply.json())) {
+                if (wouldShow(change, update) && changesNothing(Api.Plan.of(reply))) {
                     return new PlannedChange(
                             change.kind(), change.name(), new PlannedChange.Unchanged(), List.of(), change.notes());
                 }
                 updated.add(change.kind());
-                return change.destroying(losses(reply.json()));
+                return change.destroying(losses(Api.Plan.of(reply)));
             }
         } catch (CliException e) {
             if (e.exit() != ExitCode.FORBIDDEN && !mayPassLater(change.kind(), e)) {
@@ -132,41 +133,38 @@ final class ApplyPlanner {
     private List<String> lossesOfField(PlannedChange change, PlannedChange.Update update, String field) {
         try {
             String path = inventory.path(change.kind(), update.view()) + DRY_RUN;
-            return losses(inventory
-                    .client()
-                    .patch(path, update.patch().deepCopy().retain(field))
-                    .json());
+            return losses(Api.Plan.of(
+                    inventory.client().patch(path, update.patch().deepCopy().retain(field))));
         } catch (CliException e) {
             // The API cannot be asked about an image that the same files create.
             boolean container = change.kind() == DeclaredKind.INSTANCE
-                    && !update.view().at("/guest/vm").asBoolean(false);
-            return container && field.equals("image")
+                    && !Api.Instance.of(update.view()).guest().vm();
+            return container && field.equals(Api.UpdateInstanceRequest.IMAGE)
                     ? List.of("The own disk of %s is replaced by the new image at its next start."
                             .formatted(change.title()))
                     : List.of();
         }
     }
 
-    private static List<String> losses(JsonNode plan) {
-        return CellFormatter.texts(plan.path("destroys"));
+    private static List<String> losses(Api.Plan plan) {
+        return CellFormatter.texts(plan.destroys());
     }
 
     /** A dry run reports only what has a revision or is part of the cluster, and only fields that the API returns. */
     private boolean wouldShow(PlannedChange change, PlannedChange.Update update) {
         KindSchema schema = inventory.schema(change.kind());
-        return (update.view().has("revision") || !change.kind().section().isEmpty())
+        return (Api.Resource.of(update.view()).hasRevision()
+                        || !change.kind().section().isEmpty())
                 && update.patch().propertyNames().stream()
                         .allMatch(field -> change.kind().isComparedByMaster(field)
                                 || (schema.pointer(field).isPresent() && !FieldRules.isSealed(field)));
     }
 
-    private static boolean changesNothing(JsonNode plan) {
-        return plan.path("updates").isArray()
-                && plan.path("creates").isEmpty()
-                && plan.path("removes").isEmpty()
-                && plan.path("updates")
-                        .valueStream()
-                        .allMatch(update -> update.path("fields").isEmpty());
+    private static boolean changesNothing(Api.Plan plan) {
+        return plan.hasUpdates()
+                && plan.creates().isEmpty()
+                && plan.removes().isEmpty()
+                && plan.updates().stream().allMatch(update -> update.fields().isEmpty());
     }
 
     /** A dry run does not see earlier changes, which may free a port, put a node into a zone or add a rule's target. */
@@ -185,20 +183,17 @@ final class ApplyPlanner {
     }
 
     private PlannedChange deletion(DeclaredKind kind, JsonNode view) {
-        String name = view.path("name").asString("");
+        String name = Api.Resource.of(view).name();
         List<String> effects;
         List<String> losses;
         try {
-            JsonNode plan = inventory
-                    .client()
-                    .delete(inventory.path(kind, view) + DRY_RUN)
-                    .json();
-            effects = CellFormatter.texts(plan.path("effects"));
+            Api.Plan plan = Api.Plan.of(inventory.client().delete(inventory.path(kind, view) + DRY_RUN));
+            effects = CellFormatter.texts(plan.effects());
             losses = losses(plan);
         } catch (CliException e) {
             // Not an error: an earlier change may remove the last use of the resource.
             effects = e.exit() == ExitCode.CONFLICT ? List.of("at present: " + e.getMessage()) : List.of();
-            losses = view.path("holdsData").asBoolean(false)
+            losses = Api.Volume.of(view).holdsData()
                     ? List.of("The data of %s is deleted.".formatted(kind.title(name)))
                     : List.of();
         }

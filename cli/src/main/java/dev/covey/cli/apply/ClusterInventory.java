@@ -1,12 +1,12 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.json.Json;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +24,8 @@ final class ClusterInventory {
 
     private final ApiClient client;
     private final JsonNode document;
-    private final Map<DeclaredKind, KindSchema> schemas = new EnumMap<>(DeclaredKind.class);
-    private final Map<DeclaredKind, Listing> listings = new EnumMap<>(DeclaredKind.class);
+    private final Map<DeclaredKind, KindSchema> schemas = new HashMap<>();
+    private final Map<DeclaredKind, Listing> listings = new HashMap<>();
 
     ClusterInventory(ApiClient client) {
         this.client = client;
@@ -65,9 +65,9 @@ final class ClusterInventory {
         }
         Listing listing = new Listing(new LinkedHashMap<>(), new HashMap<>());
         for (JsonNode view : list(kind)) {
-            String name = kind.isNamed() ? view.path("name").asString("") : "";
+            String name = kind.isNamed() ? Api.Resource.of(view).name() : "";
             listing.byName().put(name, view);
-            listing.namesById().put(view.path("id").asString(name), name);
+            listing.namesById().put(Api.Resource.of(view).idJson().asString(name), name);
         }
         listings.put(kind, listing);
         return listing;
@@ -84,17 +84,17 @@ final class ClusterInventory {
             JsonNode view = client.get(kind.readPath()).json().at(kind.section());
             return kind.isSet(view) ? List.of(view) : List.of();
         }
-        return client.list(kind.path()).path("items");
+        return Api.ResourceList.of(client.list(kind.path())).itemsJson();
     }
 
     /** Returns the path of one resource. It has the id, so it never leads to a successor of the same name. */
     String path(DeclaredKind kind, JsonNode view) {
         String id = ApiClient.encodeSegment(
-                view.path("id").asString(view.path("name").asString("")));
-        return switch (kind) {
-            case CLUSTER -> clusterPath(id);
-            default -> kind.isNamed() ? kind.path() + "/" + id : kind.path();
-        };
+                Api.Resource.of(view).idJson().asString(Api.Resource.of(view).name()));
+        if (kind == DeclaredKind.CLUSTER) {
+            return clusterPath(id);
+        }
+        return kind.isNamed() ? kind.path() + "/" + id : kind.path();
     }
 
     private static String clusterPath(String id) {
@@ -104,22 +104,24 @@ final class ClusterInventory {
 
     /** Returns a field of a resource as a manifest writes it, or nothing if the API does not return the field. */
     Optional<JsonNode> value(DeclaredKind kind, JsonNode view, String field) {
-        if (field.equals("owner") && view.has("ownerName")) {
-            return Optional.of(view.path("ownerName")); // Only the role admin may list administrators.
+        if (field.equals(Api.User.OWNER) && Api.User.of(view).hasOwnerName()) {
+            return Optional.of(Api.User.of(view).ownerNameJson()); // Only the role admin may list administrators.
         }
         return schema(kind)
                 .pointer(field)
                 .map(view::at)
-                .map(value -> field.equals("volumes") ? mounts(value) : named(field, value));
+                .map(value -> field.equals(Api.CreateInstanceRequest.VOLUMES) ? mounts(value) : named(field, value));
     }
 
     private static JsonNode mounts(JsonNode shown) {
         ArrayNode mounts = JsonNodeFactory.instance.arrayNode();
         for (JsonNode each : shown) {
-            String path = each.path("path").asString("");
-            ObjectNode mount = Json.object().put("volume", each.path("name").asString(""));
-            if (!path.equals(VolumeMount.ROOT)) {
-                mounts.add(path.isEmpty() ? mount : mount.put("path", path));
+            Api.Mount mount = Api.Mount.of(each);
+            if (!mount.path().equals(VolumeMount.ROOT)) {
+                mounts.add(new Api.CreateInstanceRequest.Volume()
+                        .volume(mount.name())
+                        .path(mount.path().isEmpty() ? null : mount.path())
+                        .json());
             }
         }
         return mounts;
@@ -138,7 +140,8 @@ final class ClusterInventory {
         }
         if (value.isObject()) {
             ObjectNode names = Json.object();
-            value.forEachEntry((key, each) -> names.set(key, named(field.equals("secrets") ? field : key, each)));
+            value.forEachEntry((key, each) ->
+                    names.set(key, named(field.equals(Api.CreateInstanceRequest.SECRETS) ? field : key, each)));
             return names;
         }
         if (!value.isString()) {

@@ -1,69 +1,117 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.guests.storage.VolumeMount;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The kinds that a manifest can declare, in the order of their creation: a kind refers only to earlier ones. */
-enum DeclaredKind {
-    SETTINGS("/v1/clusters/self"),
-    MAIL("/v1/clusters/self/mail", "/mail"),
-    WEBHOOK("/v1/clusters/self/webhook", "/webhook"),
-    VIRTUAL_IP("/v1/clusters/self/address/virtual-ip", "/address/virtualIp"),
-    DNS_NAME("/v1/clusters/self/address/dns-name", "/address/dnsName"),
-    DNS_ZONE("/v1/clusters/self/address/dns-zone", "/address/dnsZone"),
-    BALANCER("/v1/clusters/self/address/balancer", "/address"),
-    NODE("/v1/clusters/self/nodes"),
-    ADMIN("/v1/admins"),
-    SPLIT_LIST("/v1/clusters/self/split-lists"),
-    ROUTE("/v1/clusters/self/routes"),
-    INBOUND("/v1/clusters/self/inbounds"),
-    PLAN("/v1/clusters/self/plans"),
-    USER("/v1/clusters/self/users"),
-    FLAVOR("/v1/clusters/self/flavors"),
-    KEYPAIR("/v1/clusters/self/keypairs"),
-    SECRET("/v1/clusters/self/secrets"),
-    NETWORK("/v1/clusters/self/networks"),
-    CLOUD("/v1/clusters/self/clouds"),
-    IMAGE("/v1/clusters/self/images"),
-    POOL("/v1/clusters/self/pools"),
-    VOLUME("/v1/clusters/self/volumes"),
-    INSTANCE("/v1/clusters/self/instances"),
-    CLUSTER("/v1/clusters"),
-    DOMAIN("/v1/clusters/self/domains"),
-    REPOSITORY("/v1/clusters/self/backup-repositories"),
-    FIREWALL("/v1/clusters/self/firewall");
+/**
+ * A kind that a manifest can declare. Each kind has one instance.
+ *
+ * <p>Every collection {@code /v1/clusters/self/<plural>} of the OpenAPI document that creates resources by name is a
+ * kind, without an entry here. The constants are the kinds that need special treatment.
+ */
+final class DeclaredKind implements Comparable<DeclaredKind> {
+
+    private static final String SELF = "/v1/clusters/self";
+
+    /** The order of creation: a kind refers only to earlier ones. Kinds that are not listed take the place of "*". */
+    private static final List<String> ORDER = List.of("""
+            settings mail webhook virtual-ip dns-name dns-zone balancer node admin split-list route inbound plan user
+            flavor keypair secret network cloud image pool volume instance cluster domain repository * firewall
+            """.strip().split("\\s+"));
+
+    private static final List<DeclaredKind> ALL = declared(Api.NAMED_COLLECTIONS);
+
+    static final DeclaredKind SETTINGS = of("settings").orElseThrow();
+    static final DeclaredKind NODE = of("node").orElseThrow();
+    static final DeclaredKind ADMIN = of("admin").orElseThrow();
+    static final DeclaredKind SECRET = of("secret").orElseThrow();
+    static final DeclaredKind INSTANCE = of("instance").orElseThrow();
+    static final DeclaredKind CLUSTER = of("cluster").orElseThrow();
+    static final DeclaredKind DOMAIN = of("domain").orElseThrow();
+    static final DeclaredKind REPOSITORY = of("repository").orElseThrow();
+    static final DeclaredKind FIREWALL = of("firewall").orElseThrow();
 
     /** The label of the nodes and inbounds that an elastic cluster creates. */
     private static final String OWNER_LABEL = "instance";
 
+    private final String word;
     private final String path;
     private final String section;
 
-    DeclaredKind(String path) {
-        this(path, "");
+    private DeclaredKind(String word, String path, String... section) {
+        this.word = word;
+        this.path = path;
+        this.section = section.length == 0 ? "" : pointer(section);
     }
 
-    DeclaredKind(String path, String section) {
-        this.path = path;
-        this.section = section;
+    /** Returns the kinds of an API with these collections, in the order of their creation. */
+    static List<DeclaredKind> declared(List<String> collections) {
+        String address = SELF + "/address/";
+        List<DeclaredKind> kinds = new ArrayList<>(List.of(
+                new DeclaredKind("settings", SELF),
+                new DeclaredKind("mail", SELF + "/mail", Api.Cluster.MAIL),
+                new DeclaredKind("virtual-ip", address + "virtual-ip", Api.Cluster.ADDRESS, Api.Address.VIRTUAL_IP),
+                new DeclaredKind("dns-name", address + "dns-name", Api.Cluster.ADDRESS, Api.Address.DNS_NAME),
+                new DeclaredKind("dns-zone", address + "dns-zone", Api.Cluster.ADDRESS, Api.Address.DNS_ZONE),
+                new DeclaredKind("balancer", address + "balancer", Api.Cluster.ADDRESS),
+                new DeclaredKind("admin", "/v1/admins"),
+                new DeclaredKind("cluster", "/v1/clusters"),
+                new DeclaredKind("firewall", SELF + "/firewall")));
+        for (String plural : collections) {
+            // Only an import creates a panel.
+            if (!plural.equals("panels")) {
+                kinds.add(new DeclaredKind(
+                        singular(plural.replace("backup-repositories", "repositories")), SELF + "/" + plural));
+            }
+        }
+        return kinds.stream().sorted().toList();
+    }
+
+    private static String singular(String plural) {
+        return plural.replaceFirst("ies$", "y").replaceFirst("(?<=ss|x|sh|ch)es$|s$", "");
+    }
+
+    private static String pointer(String... fields) {
+        return "/" + String.join("/", fields);
+    }
+
+    /** Returns all kinds, in the order of their creation. */
+    static List<DeclaredKind> all() {
+        return ALL;
     }
 
     static List<String> words() {
-        return Stream.of(values()).map(DeclaredKind::word).toList();
+        return ALL.stream().map(DeclaredKind::word).toList();
     }
 
     static Optional<DeclaredKind> of(String word) {
-        return Stream.of(values()).filter(kind -> kind.word().equals(word)).findFirst();
+        return ALL.stream().filter(kind -> kind.word.equals(word)).findFirst();
+    }
+
+    /** Returns the kind with resources that a field such as {@code splitList} or {@code routes} is named after. */
+    static Optional<DeclaredKind> namedBy(String field) {
+        return of(singular(field.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT)))
+                .filter(DeclaredKind::isNamed);
     }
 
     String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return word;
+    }
+
+    @Override
+    public int compareTo(DeclaredKind other) {
+        return rank() == other.rank() ? word.compareTo(other.word) : Integer.compare(rank(), other.rank());
+    }
+
+    private int rank() {
+        return ORDER.indexOf(ORDER.contains(word) ? word : "*");
     }
 
     /** Returns whether it has resources with names, instead of being one setting of the cluster. */
@@ -87,17 +135,17 @@ enum DeclaredKind {
 
     /** Returns whether the section of a kind without names shows that it is set up. */
     boolean isSet(JsonNode view) {
-        return this == BALANCER ? view.has("balancer") : view.isObject();
+        return word.equals("balancer") ? Api.Address.of(view).hasBalancer() : view.isObject();
     }
 
     /** Returns whether the field is a URL that may itself be the credential. */
     boolean isSecretUrl(String field) {
-        return this == WEBHOOK && field.equals("url");
+        return word.equals("webhook") && field.equals(Api.CreateWebhookRequest.URL);
     }
 
     /** Returns whether a dry run shows if the field differs, although the API does not return it. */
     boolean isComparedByMaster(String field) {
-        return this == SECRET && field.equals("value");
+        return this == SECRET && field.equals(Api.UpdateSecretRequest.VALUE);
     }
 
     /** Returns how messages name a resource of this kind. */
@@ -117,82 +165,100 @@ enum DeclaredKind {
 
     /** Returns the paths that create a resource. Resources of a kind without any are never deleted either. */
     List<String> createPaths() {
-        return switch (this) {
-            case SETTINGS, NODE -> List.of();
-            case IMAGE -> List.of(path + ":pull", path + ":download");
+        return switch (word) {
+            case "settings", "node" -> List.of();
+            case "image" -> List.of(path + ":pull", path + ":download");
             default -> List.of(path);
         };
     }
 
     /** Returns whether a resource exists only once the operation that creates it has succeeded. */
     boolean isAwaited() {
-        return this == IMAGE || this == POOL;
+        return word.equals("image") || word.equals("pool");
     }
 
     /** Returns the fields of the API's requests that a manifest cannot set. */
     Set<String> excludedFields() {
-        return switch (this) {
+        return switch (word) {
             // A file in git must not undo a drain or a change of address.
-            case NODE -> Set.of("role", "links", "availability");
-            case FIREWALL -> Set.of("baseVersion", "timeoutSeconds", "force", "ssh");
-            case CLUSTER ->
+            case "node" ->
+                Set.of(Api.UpdateNodeRequest.ROLE, Api.UpdateNodeRequest.LINKS, Api.UpdateNodeRequest.AVAILABILITY);
+            case "firewall" ->
                 Set.of(
-                        "server",
-                        "link",
-                        "provider",
-                        "rolloutOverride",
-                        "profileTitle",
-                        "supportUrl",
-                        "timeZone",
-                        "subscriptionUrls",
-                        "subscriptionPort",
-                        "consoleNetworks",
-                        "trustedProxies",
-                        "guestAllowedNetworks",
-                        "operatorAddresses",
-                        "electionTimeoutMillis",
-                        "nodeTimeoutMillis",
-                        "singletonLeaseMillis",
-                        "restartTimeoutMillis",
-                        "shutdownPolicy");
+                        Api.ApplyFirewallRequest.BASE_VERSION,
+                        Api.ApplyFirewallRequest.TIMEOUT_SECONDS,
+                        Api.ApplyFirewallRequest.FORCE,
+                        Api.ApplyFirewallRequest.SSH);
+            case "cluster" ->
+                Set.of(
+                        Api.CreateClusterRequest.SERVER,
+                        Api.CreateClusterRequest.LINK,
+                        Api.CreateClusterRequest.PROVIDER,
+                        Api.UpdateClusterRequest.ROLLOUT_OVERRIDE,
+                        Api.UpdateClusterRequest.PROFILE_TITLE,
+                        Api.UpdateClusterRequest.SUPPORT_URL,
+                        Api.UpdateClusterRequest.TIME_ZONE,
+                        Api.UpdateClusterRequest.SUBSCRIPTION_URLS,
+                        Api.UpdateClusterRequest.SUBSCRIPTION_PORT,
+                        Api.UpdateClusterRequest.CONSOLE_NETWORKS,
+                        Api.UpdateClusterRequest.TRUSTED_PROXIES,
+                        Api.UpdateClusterRequest.GUEST_ALLOWED_NETWORKS,
+                        Api.UpdateClusterRequest.OPERATOR_ADDRESSES,
+                        Api.UpdateClusterRequest.ELECTION_TIMEOUT_MILLIS,
+                        Api.UpdateClusterRequest.NODE_TIMEOUT_MILLIS,
+                        Api.UpdateClusterRequest.SINGLETON_LEASE_MILLIS,
+                        Api.UpdateClusterRequest.RESTART_TIMEOUT_MILLIS,
+                        Api.UpdateClusterRequest.SHUTDOWN_POLICY);
             default -> Set.of();
         };
     }
 
     /** Returns the JSON pointers at which a response may show a request's field, best first. */
     List<String> pointers(String field) {
-        List<String> sections = switch (this) {
-            case INSTANCE -> List.of("/", "/guest/", "/guest/machine/");
-            case CLUSTER -> List.of("/", "/elastic/");
-            case REPOSITORY -> List.of("/", "/schedule/");
-            default -> List.of("/");
+        return switch (word + "." + field) {
+            case "volume." + Api.CreateVolumeRequest.NODE ->
+                List.of(pointer(Api.Volume.STATUS, Api.VolumeState.NODE_NAME));
+            case "volume." + Api.UpdateVolumeRequest.REPLICATE_TO -> replication(Api.Replication.NODE_NAME);
+            case "volume." + Api.UpdateVolumeRequest.REPLICATE_EVERY_MINUTES ->
+                replication(Api.Replication.EVERY_MINUTES);
+            case "volume." + Api.UpdateVolumeRequest.MAX_DATA_LOSS_MINUTES ->
+                replication(Api.Replication.MAX_DATA_LOSS_MINUTES);
+            case "secret." + Api.CreateSecretRequest.GENERATE -> List.of(pointer(Api.Secret.GENERATED));
+            case "balancer." + Api.SetBalancerAddressRequest.ADDRESS -> List.of(pointer(Api.Address.BALANCER));
+            case "repository." + Api.AddRepositoryRequest.NODE -> List.of(pointer(Api.Repository.NODE_NAME));
+            default ->
+                sections().stream().map(section -> section + pointer(field)).toList();
         };
-        return switch (word() + "." + field) {
-            case "volume.node" -> List.of("/status/nodeName");
-            case "volume.replicateTo" -> List.of("/replication/nodeName");
-            case "volume.replicateEveryMinutes" -> List.of("/replication/everyMinutes");
-            case "volume.maxDataLossMinutes" -> List.of("/replication/maxDataLossMinutes");
-            case "secret.generate" -> List.of("/generated");
-            case "balancer.address" -> List.of("/balancer");
-            case "repository.node" -> List.of("/nodeName");
-            default -> sections.stream().map(section -> section + field).toList();
+    }
+
+    private static List<String> replication(String field) {
+        return List.of(pointer(Api.Volume.REPLICATION, field));
+    }
+
+    private List<String> sections() {
+        return switch (word) {
+            case "instance" -> List.of("", pointer(Api.Instance.GUEST), pointer(Api.Instance.GUEST, Api.Guest.MACHINE));
+            case "cluster" -> List.of("", pointer(Api.Cluster.ELASTIC));
+            case "repository" -> List.of("", pointer(Api.Repository.SCHEDULE));
+            default -> List.of("");
         };
     }
 
     /** Returns whether the field only says how a resource starts, so that a later value is no difference. */
     boolean isInitial(String field) {
-        return (this == VOLUME && field.equals("node")) || (this == SECRET && field.equals("generate"));
+        return (word.equals("volume") && field.equals(Api.CreateVolumeRequest.NODE))
+                || (this == SECRET && field.equals(Api.CreateSecretRequest.GENERATE));
     }
 
     /** Returns why manifests must leave this resource alone, if they must. */
     Optional<String> whyUnmanaged(JsonNode view) {
         String owned = "belongs to an elastic cluster";
-        return switch (this) {
-            case NODE, INBOUND -> when(view.path("labels").has(OWNER_LABEL), owned);
-            case INSTANCE -> when(!view.path("cluster").asString("").isEmpty(), owned);
-            case VOLUME -> when(view.path("path").asString("").equals(VolumeMount.ROOT), "is an instance's root disk");
-            case IMAGE -> when(!view.path("whole").asBoolean(true), "is not completely uploaded");
-            case CLUSTER -> when(!view.path("elastic").isObject(), "is not an elastic cluster");
+        return switch (word) {
+            case "node", "inbound" -> when(Api.Resource.of(view).labels().has(OWNER_LABEL), owned);
+            case "instance" -> when(!Api.Instance.of(view).cluster().isEmpty(), owned);
+            case "volume" -> when(Api.Volume.of(view).path().equals(VolumeMount.ROOT), "is an instance's root disk");
+            case "image" -> when(!Api.Image.of(view).completeJson().asBoolean(true), "is not completely uploaded");
+            case "cluster" -> when(!Api.Cluster.of(view).hasElastic(), "is not an elastic cluster");
             default -> Optional.empty();
         };
     }

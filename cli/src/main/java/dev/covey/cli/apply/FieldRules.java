@@ -1,6 +1,6 @@
 package dev.covey.cli.apply;
 
-import java.util.List;
+import dev.covey.cli.api.Api;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -8,11 +8,41 @@ import tools.jackson.databind.JsonNode;
 /** What the OpenAPI document does not say about fields. A field's name means the same in every kind. */
 final class FieldRules {
 
-    private static final Set<String> SECRETS =
-            Set.of("password", "passphrase", "secret", "secretKey", "privateKey", "serverKey", "key", "value");
-    private static final Set<String> SEALED = Set.of("environment", "userData");
-    private static final Set<String> ORDERED =
-            Set.of("command", "bridges", "hops", "hopMasquerades", "serverNames", "advertise");
+    private static final Set<String> SECRETS = Set.of(
+            Api.CreateAdminRequest.PASSWORD,
+            Api.AddRepositoryRequest.PASSPHRASE,
+            Api.CreateCloudRequest.SECRET,
+            Api.AddRepositoryRequest.SECRET_KEY,
+            Api.CreateInboundRequest.PRIVATE_KEY,
+            Api.CreateInboundRequest.SERVER_KEY,
+            Api.AddDomainRequest.KEY,
+            Api.CreateSecretRequest.VALUE);
+    private static final Set<String> SEALED =
+            Set.of(Api.CreateInstanceRequest.ENVIRONMENT, Api.CreateInstanceRequest.USER_DATA);
+    private static final Set<String> ORDERED = Set.of(
+            Api.CreateInstanceRequest.COMMAND,
+            Api.CreateInstanceRequest.BRIDGES,
+            Api.CreateInboundRequest.HOPS,
+            Api.CreateInboundRequest.HOP_MASQUERADES,
+            Api.CreateInboundRequest.SERVER_NAMES,
+            Api.CreateInboundRequest.ADVERTISE);
+    private static final Set<String> OF_CLOUD = Set.of(
+            Api.CreateClusterRequest.IMAGE,
+            Api.CreateClusterRequest.BASTION_IMAGE,
+            Api.CreateClusterRequest.FLAVOR,
+            Api.CreateClusterRequest.KEYPAIR,
+            Api.CreateClusterRequest.BACKEND_NETWORK);
+
+    /** The fields that are named like a kind, but hold something else. */
+    private static final Set<String> NO_REFERENCES = Set.of(
+            Api.CreateCloudRequest.USER,
+            Api.CreateCloudRequest.SECRET,
+            Api.CreateCloudRequest.DOMAIN,
+            Api.CreateCloudRequest.NETWORK,
+            Api.CreateSplitListRequest.DOMAINS,
+            Api.CreateSplitListRequest.NETWORKS,
+            Api.CreateAdminRequest.PLANS,
+            Api.Cluster.Counts.USERS);
 
     private FieldRules() {}
 
@@ -29,8 +59,10 @@ final class FieldRules {
     /** Returns whether the API takes the value for none, and then leaves the field out. */
     static boolean meansNone(String field, JsonNode value) {
         return switch (field) {
-            case "reset" -> value.asString("").equals("never");
-            case "deviceLimit", "addressLimit", "holdSeconds" -> value.asLong(1) == 0;
+            case Api.CreateUserRequest.RESET -> value.asString("").equals("never");
+            case Api.CreateUserRequest.DEVICE_LIMIT,
+                    Api.CreateUserRequest.ADDRESS_LIMIT,
+                    Api.CreateUserRequest.HOLD_SECONDS -> value.asLong(1) == 0;
             default -> false;
         };
     }
@@ -40,32 +72,23 @@ final class FieldRules {
         return ORDERED.contains(field);
     }
 
-    /** Returns the kind whose names or ids the field holds. */
+    /** Returns the kind whose names or ids the field holds. A field that is named like a kind needs no entry. */
     static Optional<DeclaredKind> target(String field) {
-        return Optional.ofNullable(
-                switch (field) {
-                    case "node", "nodes", "hops", "prefer", "replicateTo" -> DeclaredKind.NODE;
-                    case "route", "routes", "vpnRoute" -> DeclaredKind.ROUTE;
-                    case "plan" -> DeclaredKind.PLAN;
-                    case "owner" -> DeclaredKind.ADMIN;
-                    case "flavor" -> DeclaredKind.FLAVOR;
-                    case "splitList" -> DeclaredKind.SPLIT_LIST;
-                    case "keypair" -> DeclaredKind.KEYPAIR;
-                    case "secrets", "login" -> DeclaredKind.SECRET;
-                    case "backendNetwork" -> DeclaredKind.NETWORK;
-                    case "cloud" -> DeclaredKind.CLOUD;
-                    case "image", "bastionImage" -> DeclaredKind.IMAGE;
-                    case "pool" -> DeclaredKind.POOL;
-                    case "volume", "volumes" -> DeclaredKind.VOLUME;
-                    case "instance", "instances" -> DeclaredKind.INSTANCE;
-                    case "cluster" -> DeclaredKind.CLUSTER;
-                    default -> null;
-                });
+        return switch (field) {
+            case Api.CreateInboundRequest.HOPS,
+                    Api.CreateInstanceRequest.PREFER,
+                    Api.UpdateVolumeRequest.REPLICATE_TO -> DeclaredKind.of("node");
+            case Api.CreateClusterRequest.VPN_ROUTE -> DeclaredKind.of("route");
+            case Api.CreateUserRequest.OWNER -> DeclaredKind.of("admin");
+            case Api.PullImageRequest.LOGIN -> DeclaredKind.of("secret");
+            case Api.CreateInstanceRequest.BACKEND_NETWORK -> DeclaredKind.of("network");
+            case Api.CreateClusterRequest.BASTION_IMAGE -> DeclaredKind.of("image");
+            default -> NO_REFERENCES.contains(field) ? Optional.empty() : DeclaredKind.namedBy(field);
+        };
     }
 
     /** Returns whether the field names something of the cloud if its elastic cluster runs in one. */
     static boolean isOfCloud(String field) {
-        return List.of("image", "bastionImage", "flavor", "keypair", "backendNetwork")
-                .contains(field);
+        return OF_CLOUD.contains(field);
     }
 }

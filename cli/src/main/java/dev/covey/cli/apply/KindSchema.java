@@ -1,5 +1,6 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ final class KindSchema {
 
         List<String> missing(DeclaredKind kind, ObjectNode fields) {
             return body.required().stream()
-                    .filter(field -> !(kind.isNamed() && field.equals("name")) && !fields.hasNonNull(field))
+                    .filter(field -> !(kind.isNamed() && field.equals(Api.Resource.NAME)) && !fields.hasNonNull(field))
                     .toList();
         }
     }
@@ -48,12 +49,14 @@ final class KindSchema {
                 .findFirst();
         var answer = OpenApiSchema.of(
                 document, document.path("paths").path(kind.readPath()).at("/get/responses/200" + JSON));
-        view = single ? answer.at(kind.section()) : answer.field("items").items();
+        view = single
+                ? answer.at(kind.section())
+                : answer.field(Api.ResourceList.ITEMS).items();
         Stream.concat(creates.stream(), update.stream())
                 .map(WriteRequest::body)
                 .forEach(body -> body.fields().forEach(name -> fields.putIfAbsent(name, body.field(name))));
         if (!single) {
-            fields.remove("name");
+            fields.remove(Api.Resource.NAME);
         }
         fields.keySet().removeAll(kind.excludedFields());
     }

@@ -1,5 +1,6 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
@@ -111,7 +112,7 @@ public final class ManifestApplier {
     public void apply(
             InstantSource clock,
             Duration timeout,
-            Supplier<Optional<ObjectNode>> sshLogin,
+            Supplier<Optional<Api.ApplyFirewallRequest.Ssh>> sshLogin,
             Consumer<List<String>> confirmUnplanned) {
         ApiClient asking = inventory.client().confirmingWith(confirmUnplanned);
         ApiClient confirmed = inventory.client().confirmingWith(_ -> {});

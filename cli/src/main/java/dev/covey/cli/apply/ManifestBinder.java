@@ -167,8 +167,8 @@ final class ManifestBinder {
             return wrong(field, node, size ? "a number of bytes, or a size such as 50GB or 2GiB" : "a whole number");
         }
         long number = Long.parseLong(text);
-        long min = schema.node().path("minimum").asLong(Long.MIN_VALUE);
-        long max = schema.node().path("maximum").asLong(Long.MAX_VALUE);
+        long min = schema.minimum();
+        long max = schema.maximum();
         return number < min || number > max
                 ? wrong(field, node, "from %d to %d".formatted(min, max))
                 : NODES.numberNode(number);
@@ -183,7 +183,7 @@ final class ManifestBinder {
         if (!schema.choices().isEmpty() && !schema.choices().contains(text.get())) {
             return wrong(field, node, "one of " + String.join(", ", schema.choices()));
         }
-        if (!schema.node().path("format").asString("").equals("date-time")) {
+        if (!schema.isDate()) {
             return NODES.stringNode(text.get());
         }
         try {

@@ -1,5 +1,6 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -21,7 +21,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Writes a cluster's resources as manifests for {@code covey export}. It reads no secret. For one thread. */
 public final class ManifestExporter {
 
-    private static final List<String> SIZE_FIELDS = List.of("cpuMillis", "memoryBytes", "diskBytes");
+    private static final String KIND = "kind";
+    private static final List<String> SIZE_FIELDS = List.of(
+            Api.CreateInstanceRequest.CPU_MILLIS,
+            Api.CreateInstanceRequest.MEMORY_BYTES,
+            Api.CreateInstanceRequest.DISK_BYTES);
 
     private final ClusterInventory inventory;
 
@@ -43,7 +47,7 @@ public final class ManifestExporter {
         List<DeclaredKind> named = words.stream().map(ManifestExporter::kind).toList();
         ManifestExporter exporter = new ManifestExporter(client);
         ArrayNode manifests = JsonNodeFactory.instance.arrayNode();
-        Stream.of(DeclaredKind.values())
+        DeclaredKind.all().stream()
                 .filter(kind -> named.isEmpty() ? exporter.inventory.reaches(kind) : named.contains(kind))
                 .forEach(kind -> manifests.addAll(exporter.manifests(kind)));
         return manifests;
@@ -72,16 +76,17 @@ public final class ManifestExporter {
     /** Says what a person must add before the manifest can create its resource. */
     private static Optional<String> omission(JsonNode manifest) {
         return Optional.ofNullable(
-                switch (kind(manifest.path("kind").asString(""))) {
-                    case MAIL -> manifest.has("user") ? "To create it, add password." : null;
-                    case DNS_NAME -> "To create it, add algorithm unless it is hmac-sha256.";
-                    case IMAGE -> "To create it, add reference, or url and checksum.";
-                    case DOMAIN ->
-                        manifest.path("passthrough").asBoolean(false)
+                switch (manifest.path(KIND).asString("")) {
+                    case "mail" ->
+                        Api.SetMailServerRequest.of(manifest).hasUser() ? "To create it, add password." : null;
+                    case "dns-name" -> "To create it, add algorithm unless it is hmac-sha256.";
+                    case "image" -> "To create it, add reference, or url and checksum.";
+                    case "domain" ->
+                        Api.AddDomainRequest.of(manifest).passthrough()
                                 ? null
                                 : "To create it without ACME, add certificate and key.";
-                    case REPOSITORY ->
-                        manifest.path("to").asString("").startsWith("s3://")
+                    case "repository" ->
+                        Api.AddRepositoryRequest.of(manifest).to().startsWith("s3://")
                                 ? "To create it, add endpoint, region, accessKey and secretKey."
                                 : null;
                     default -> null;
@@ -97,9 +102,9 @@ public final class ManifestExporter {
     }
 
     private ObjectNode manifest(DeclaredKind kind, String name, JsonNode view) {
-        ObjectNode manifest = Json.object().put("kind", kind.word());
+        ObjectNode manifest = Json.object().put(KIND, kind.word());
         if (kind.isNamed()) {
-            manifest.put("name", name);
+            manifest.put(Api.Resource.NAME, name);
         }
         KindSchema schema = inventory.schema(kind);
         for (String field : schema.fields().keySet()) {
@@ -116,8 +121,9 @@ public final class ManifestExporter {
                 manifest.set(field, value);
             }
         }
-        if (kind == DeclaredKind.SECRET && !manifest.path("generate").asBoolean(false)) {
-            manifest.set("value", fromEnv("COVEY_SECRET_" + name)).remove("generate");
+        if (kind == DeclaredKind.SECRET && !Api.CreateSecretRequest.of(manifest).generate()) {
+            manifest.set(Api.CreateSecretRequest.VALUE, fromEnv("COVEY_SECRET_" + name))
+                    .remove(Api.CreateSecretRequest.GENERATE);
         }
         removeDerived(kind, manifest);
         return manifest;
@@ -125,19 +131,19 @@ public final class ManifestExporter {
 
     /** Removes the fields that the API shows although they follow from others, and that it would not take back. */
     private static void removeDerived(DeclaredKind kind, ObjectNode manifest) {
-        if (kind == DeclaredKind.INSTANCE && manifest.has("flavor")) {
+        if (kind == DeclaredKind.INSTANCE && manifest.has(Api.CreateInstanceRequest.FLAVOR)) {
             manifest.remove(SIZE_FIELDS);
         }
-        if (manifest.path("vm").asBoolean(false)) {
-            manifest.remove("maxProcesses");
+        if (Api.CreateInstanceRequest.of(manifest).vm()) {
+            manifest.remove(Api.CreateInstanceRequest.MAX_PROCESSES);
         }
         // The default limit must go on following the interval.
-        if (manifest.path("maxDataLossMinutes").asLong(-1)
-                == 2 * manifest.path("replicateEveryMinutes").asLong(0)) {
-            manifest.remove("maxDataLossMinutes");
+        Api.UpdateVolumeRequest volume = Api.UpdateVolumeRequest.of(manifest);
+        if (volume.hasMaxDataLossMinutes() && volume.maxDataLossMinutes() == 2 * volume.replicateEveryMinutes()) {
+            manifest.remove(Api.UpdateVolumeRequest.MAX_DATA_LOSS_MINUTES);
         }
-        if (manifest.has("vpnRoute")) {
-            manifest.remove("command");
+        if (manifest.has(Api.CreateClusterRequest.VPN_ROUTE)) {
+            manifest.remove(Api.CreateClusterRequest.COMMAND);
         }
     }
 

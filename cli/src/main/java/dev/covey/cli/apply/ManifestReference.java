@@ -13,7 +13,7 @@ public final class ManifestReference {
     /** Returns the kinds in the order in which they are applied, given a master's OpenAPI document. */
     public static JsonNode of(JsonNode openApi) {
         ArrayNode kinds = Json.object().arrayNode();
-        for (DeclaredKind kind : DeclaredKind.values()) {
+        for (DeclaredKind kind : DeclaredKind.all()) {
             KindSchema schema = new KindSchema(openApi, kind);
             ArrayNode fields = kinds.addObject()
                     .put("kind", kind.word())

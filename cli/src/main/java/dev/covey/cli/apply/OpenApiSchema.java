@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** One schema of the OpenAPI document, with its references resolved and null set aside. */
+/** One schema of the OpenAPI document, with its references resolved and without its alternative for null. */
 record OpenApiSchema(JsonNode document, JsonNode node, boolean nullable) {
 
     static OpenApiSchema of(JsonNode document, JsonNode node) {
@@ -50,6 +50,18 @@ record OpenApiSchema(JsonNode document, JsonNode node, boolean nullable) {
 
     List<String> choices() {
         return texts(node.path("enum"));
+    }
+
+    long minimum() {
+        return node.path("minimum").asLong(Long.MIN_VALUE);
+    }
+
+    long maximum() {
+        return node.path("maximum").asLong(Long.MAX_VALUE);
+    }
+
+    boolean isDate() {
+        return node.path("format").asString("").equals("date-time");
     }
 
     /** Returns whether this object takes any key, as labels do. */

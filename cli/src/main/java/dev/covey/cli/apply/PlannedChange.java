@@ -1,5 +1,6 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import dev.covey.model.json.Json;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +33,7 @@ record PlannedChange(
     record Create(KindSchema.WriteRequest request, ObjectNode values) implements Action {
 
         ObjectNode body(String name) {
-            ObjectNode body = name.isEmpty() ? Json.object() : Json.object().put("name", name);
+            ObjectNode body = name.isEmpty() ? Json.object() : Json.object().put(Api.Resource.NAME, name);
             values.propertyStream()
                     .filter(each -> request.takes(each.getKey()))
                     .forEach(each -> body.set(each.getKey(), each.getValue()));

@@ -1,7 +1,8 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ final class ReferenceCheck {
     private record NamedReference(String field, DeclaredKind kind, String name) {}
 
     private final ClusterInventory inventory;
-    private final Map<DeclaredKind, Set<String>> declared = new EnumMap<>(DeclaredKind.class);
+    private final Map<DeclaredKind, Set<String>> declared = new HashMap<>();
     private final boolean prune;
 
     ReferenceCheck(ClusterInventory inventory, List<ResourceManifest> manifests, boolean prune) {
@@ -29,7 +30,7 @@ final class ReferenceCheck {
     /** Returns whether {@code --prune} deletes this resource. */
     boolean isPruned(DeclaredKind kind, JsonNode view) {
         return prunes(kind)
-                && !declared(kind).contains(view.path("name").asString(""))
+                && !declared(kind).contains(Api.Resource.of(view).name())
                 && kind.whyUnmanaged(view).isEmpty();
     }
 
@@ -77,10 +78,10 @@ final class ReferenceCheck {
     }
 
     private List<NamedReference> references(ResourceManifest manifest) {
-        boolean inCloud = !FieldComparison.isEmpty(manifest.fields().path("cloud"))
+        boolean inCloud = !FieldComparison.isEmpty(manifest.fields().path(Api.CreateClusterRequest.CLOUD))
                 || inventory
                         .find(manifest.kind(), manifest.name())
-                        .filter(view -> !FieldComparison.isEmpty(view.at("/elastic/cloud")))
+                        .filter(view -> !Api.Cluster.of(view).elastic().cloud().isEmpty())
                         .isPresent();
         List<NamedReference> found = new ArrayList<>();
         manifest.fields()
@@ -93,7 +94,7 @@ final class ReferenceCheck {
 
     private static Stream<String> names(JsonNode value) {
         return (value.isContainer() ? value.valueStream() : Stream.of(value))
-                .map(each -> each.isObject() ? each.path("volume") : each)
+                .map(each -> each.isObject() ? each.path(Api.CreateInstanceRequest.Volume.VOLUME) : each)
                 .filter(each -> each.isString() && !each.asString().isEmpty())
                 .map(JsonNode::asString);
     }

@@ -1,5 +1,6 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
@@ -57,9 +58,9 @@ record ResourceDiffer(
     private List<String> missing(KindSchema.WriteRequest request) {
         List<String> missing = new ArrayList<>(request.missing(manifest.kind(), manifest.fields()));
         if (manifest.kind() == DeclaredKind.DOMAIN
-                && FieldComparison.isEmpty(manifest.fields().path("cluster"))
-                && FieldComparison.isEmpty(manifest.fields().path("instance"))) {
-            missing.add("cluster");
+                && FieldComparison.isEmpty(manifest.fields().path(Api.AddDomainRequest.CLUSTER))
+                && FieldComparison.isEmpty(manifest.fields().path(Api.AddDomainRequest.INSTANCE))) {
+            missing.add(Api.AddDomainRequest.CLUSTER);
         }
         return missing;
     }
@@ -173,7 +174,8 @@ record ResourceDiffer(
         if (FieldRules.isSealed(field) && !FieldComparison.isEmpty(value)) {
             return value.isObject() ? FieldComparison.outline(value) : hidden();
         }
-        boolean signedUrl = field.equals("url") && value.toString().matches(".*[?@].*");
+        boolean signedUrl =
+                field.equals(Api.DownloadImageRequest.URL) && value.toString().matches(".*[?@].*");
         return ExternalValues.occurIn(value) || signedUrl || manifest.kind().isSecretUrl(field) ? hidden() : value;
     }
 

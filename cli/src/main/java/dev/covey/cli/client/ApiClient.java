@@ -1,7 +1,9 @@
 package dev.covey.cli.client;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.HttpConnection.Request;
 import dev.covey.cli.client.HttpConnection.Response;
+import dev.covey.cli.json.JsonSource;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Problem;
@@ -103,14 +105,12 @@ public final class ApiClient {
 
     /** Returns the API path of the cluster with this name or id; fails if the master does not list it. */
     public String cluster(String nameOrId) {
-        for (JsonNode each : list(CLUSTERS).path("items")) {
-            String id = each.path("id").asString("");
-            if (id.equals(nameOrId) || each.path("name").asString("").equals(DisplayNames.normalized(nameOrId))) {
+        for (Api.Cluster each : Api.ClusterList.of(list(CLUSTERS)).items()) {
+            String id = each.id();
+            if (id.equals(nameOrId) || each.name().equals(DisplayNames.normalized(nameOrId))) {
                 // With --cluster, the alias would lead to that cluster instead of the named one.
                 // Only the id decides; the name stays out of the path because it may be "self".
-                return each.path("self").asBoolean(false) && cluster.equals(SELF)
-                        ? SELF
-                        : CLUSTERS + "/linked/" + encodeSegment(id);
+                return each.self() && cluster.equals(SELF) ? SELF : CLUSTERS + "/linked/" + encodeSegment(id);
             }
         }
         throw new CliException(
@@ -147,18 +147,18 @@ public final class ApiClient {
         String query = path + (path.contains("?") ? "&" : "?") + "limit=" + Math.min(most, LARGEST_PAGE);
         // Lists that are always short have no pages, and refuse a limit.
         ObjectNode merged = Json.readObject(get(most < MAX_ITEMS ? query : path).body());
-        JsonNode page = merged;
-        while (page.path("continue").isString() && merged.path("items").size() < most) {
-            String next = encodeSegment(page.path("continue").asString());
-            page = get(query + "&continue=" + next).json();
-            if (page.path("items").isEmpty()) {
+        Api.ResourceList all = Api.ResourceList.of(merged);
+        Api.ResourceList page = all;
+        while (page.hasContinue() && all.itemsJson().size() < most) {
+            page = Api.ResourceList.of(get(query + "&continue=" + encodeSegment(page.continueValue())));
+            if (page.itemsJson().isEmpty()) {
                 break;
             }
-            page.path("items").forEach(merged.withArray("items")::add);
-            merged.set("continue", page.path("continue"));
+            page.itemsJson().forEach(merged.withArray(Api.ResourceList.ITEMS)::add);
+            merged.set(Api.ResourceList.CONTINUE, page.continueValueJson());
         }
-        if (!merged.path("continue").isString()) {
-            merged.remove("continue");
+        if (!all.hasContinue()) {
+            merged.remove(Api.ResourceList.CONTINUE);
         }
         return merged;
     }
@@ -217,9 +217,7 @@ public final class ApiClient {
             if (confirmDataLoss.isEmpty() || !e.code().equals(Problem.DestroysData.CODE)) {
                 throw e;
             }
-            confirmDataLoss
-                    .get()
-                    .accept(CellFormatter.texts(e.problem().orElseThrow().path("destroys")));
+            confirmDataLoss.get().accept(new ProblemDetails(e.problem().orElseThrow()).destroys());
             String path = request.path() + (request.path().contains("?") ? "&" : "?")
                     + Problem.DestroysData.CONFIRMATION + "=true";
             return send(new Request(request.method(), path, request.headers(), request.body()));
@@ -339,7 +337,7 @@ public final class ApiClient {
             content = bytes;
         } else if (body != null) {
             headers.put("Content-Type", "application/json");
-            content = Json.bytes(body);
+            content = Json.bytes(body instanceof JsonSource view ? view.json() : body);
         }
         // Parsing keeps spaces and line breaks out of the request line.
         return new Request(method, URI.create(at(path)).toASCIIString(), headers, content);
@@ -362,9 +360,9 @@ public final class ApiClient {
         }
         try {
             JsonNode problem = Json.readTree(content);
-            String detail = problem.path("detail").asString("");
-            String text = detail.isEmpty() ? problem.path("title").asString("") : detail;
-            String page = problem.path("documentation").asString("");
+            Api.Problem known = Api.Problem.of(problem);
+            String text = known.detail().isEmpty() ? known.title() : known.detail();
+            String page = new ProblemDetails(problem).documentation();
             String help = page.startsWith("/docs/") ? " Read more: " + target.server() + page : "";
             return new CliException(exit, history.qualify(text) + help, Optional.of(problem));
         } catch (ProblemException e) {

@@ -1,5 +1,6 @@
 package dev.covey.cli.client;
 
+import dev.covey.cli.api.Api;
 import java.io.Serial;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +33,7 @@ public final class CliException extends RuntimeException {
 
     /** Returns the API error code; empty for a local error. */
     public String code() {
-        return problem.map(p -> p.path("code").asString("")).orElse("");
+        return problem.map(p -> Api.Problem.of(p).code()).orElse("");
     }
 
     /** Returns the master's problem document, if any. */

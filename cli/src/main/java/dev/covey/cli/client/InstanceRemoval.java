@@ -1,9 +1,9 @@
 package dev.covey.cli.client;
 
+import dev.covey.cli.api.Api;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Waits for deleted members of elastic clusters, which stay until they have finished their requests.
@@ -17,17 +17,19 @@ public record InstanceRemoval(ApiClient client, Duration timeout) {
 
     /** Returns when no instance of the cluster with this id is left. */
     public void awaitCluster(String id) {
-        await(instance -> instance.path("cluster").asString("").equals(id));
+        await(instance -> instance.cluster().equals(id));
     }
 
     /** Returns when the instance with this id is gone. */
     public void awaitInstance(String id) {
-        await(instance -> instance.path("id").asString("").equals(id));
+        await(instance -> instance.id().equals(id));
     }
 
-    private void await(Predicate<JsonNode> deleted) {
+    private void await(Predicate<Api.Instance> deleted) {
         long polls = timeout.dividedBy(POLL_INTERVAL);
-        for (long done = 0; client.list(INSTANCES).path("items").valueStream().anyMatch(deleted); done++) {
+        for (long done = 0;
+                Api.InstanceList.of(client.list(INSTANCES)).items().stream().anyMatch(deleted);
+                done++) {
             if (done >= polls) {
                 throw new CliException(
                         ExitCode.UNKNOWN,

@@ -1,5 +1,6 @@
 package dev.covey.cli.client;
 
+import dev.covey.cli.api.Api;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.json.Json;
 import java.io.IOException;
@@ -72,12 +73,11 @@ public final class LoginContexts {
         List<String> nodes = new ArrayList<>();
         try {
             if (!authorities.isEmpty()) {
-                JsonNode found = new ApiClient(target)
-                        .get(ApiClient.CLUSTERS + "/self/discovery")
-                        .json();
-                nodes.addAll(MasterLocator.urls(found.path("masters")));
-                nodes.addAll(MasterLocator.urls(found.path("nodes")));
-                authorities = found.path("authorities").asString(authorities);
+                Api.ClusterAddresses found =
+                        Api.ClusterAddresses.of(new ApiClient(target).get(ApiClient.CLUSTERS + "/self/discovery"));
+                nodes.addAll(MasterLocator.urls(found.mastersJson()));
+                nodes.addAll(MasterLocator.urls(found.nodesJson()));
+                authorities = found.authoritiesJson().asString(authorities);
             }
         } catch (CliException e) {
             // The login works without them for as long as its server is a node.

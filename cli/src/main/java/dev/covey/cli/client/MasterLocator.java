@@ -1,5 +1,6 @@
 package dev.covey.cli.client;
 
+import dev.covey.cli.api.Api;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.ClusterAddresses;
 import dev.covey.model.json.Json;
@@ -61,11 +62,14 @@ public record MasterLocator(List<String> known, Consumer<ApiTarget> onMoved) {
                 "POST",
                 ClusterAddresses.LOCATE_PATH,
                 Map.of("Host", node.host() + ":" + node.port(), "Content-Type", "application/json"),
-                Json.bytes(Json.object().put("credentialHash", BearerTokens.hash(node.token()))));
+                Json.bytes(new Api.LocateMastersRequest()
+                        .credentialHash(BearerTokens.hash(node.token()))
+                        .object()));
         try (HttpConnection connection =
                 new HttpConnection(TlsDialer.dialAnyNode(node.host(), node.port(), node.caFile(), TIMEOUT_MILLIS))) {
-            return urls(Json.readTree(connection.send(request).body().readNBytes(LARGEST))
-                    .path("masters"));
+            return urls(Api.MasterLocations.of(
+                            Json.readTree(connection.send(request).body().readNBytes(LARGEST)))
+                    .mastersJson());
         } catch (IOException | ProblemException e) {
             return List.of();
         }

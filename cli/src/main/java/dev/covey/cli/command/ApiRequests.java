@@ -1,10 +1,10 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.model.json.Json;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.InvalidPathException;
@@ -13,16 +13,15 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
-/** Builds API paths and request bodies for commands, and parses sizes and durations. */
-final class ApiRequests {
+/** Builds API paths for commands, and parses sizes and durations. */
+public final class ApiRequests {
 
     private static final String CLUSTER = "/v1/clusters/self";
     private static final Pattern SIZE =
@@ -35,39 +34,34 @@ final class ApiRequests {
     private ApiRequests() {}
 
     /** The path of a collection of this cluster. */
-    static String of(String collection) {
+    public static String of(String collection) {
         return CLUSTER + "/" + collection;
     }
 
     /** The path of one member of a collection. */
-    static String of(String collection, String name) {
+    public static String of(String collection, String name) {
         return of(collection) + "/" + ApiClient.encodeSegment(name);
     }
 
     /** Returns a query string with one parameter; empty if the value is null. */
-    static String query(String name, @Nullable String value) {
+    public static String query(String name, @Nullable String value) {
         return value == null ? "" : "?" + name + "=" + ApiClient.encodeSegment(value);
     }
 
     /** The path of this cluster. */
-    static String cluster() {
+    public static String cluster() {
         return CLUSTER;
     }
 
-    /** Builds a JSON body from name-value pairs, omitting null values. */
-    static ObjectNode body(@Nullable Object... pairs) {
-        ObjectNode body = Json.object();
-        for (int i = 0; i < pairs.length; i += 2) {
-            Object value = pairs[i + 1];
-            if (value != null) {
-                body.set(String.valueOf(pairs[i]), Json.tree(Map.of("v", value)).get("v"));
-            }
-        }
-        return body;
+    /** Drops the empty values of a list option, which is how a user clears a list. */
+    public static @Nullable List<String> withoutEmpty(@Nullable List<String> values) {
+        return values == null
+                ? null
+                : values.stream().filter(value -> !value.isEmpty()).toList();
     }
 
     /** Reads a size in bytes, such as {@code 10GB}, {@code 1.5T} (powers of 1000) or {@code 500MiB} (of 1024). */
-    static long size(String text) {
+    public static long size(String text) {
         Matcher matcher = SIZE.matcher(text.strip());
         if (matcher.matches()) {
             String unit = Objects.requireNonNullElse(matcher.group(2), "").toUpperCase(Locale.ROOT);
@@ -81,7 +75,7 @@ final class ApiRequests {
     }
 
     /** Reads a size of memory or disk. As in QEMU and Docker, {@code 2G} means 2 GiB. */
-    static long capacity(String text) {
+    public static long capacity(String text) {
         if (text.matches("[1-9][0-9]{0,5}")) { // Proxmox VE counts in MiB and GiB
             throw usage("a size with a unit, such as %1$sM or %1$sG".formatted(text), text);
         }
@@ -98,7 +92,7 @@ final class ApiRequests {
     }
 
     /** Reads the name of a local file, from an argument that may also be something else. */
-    static Path parsePath(String text) {
+    public static Path parsePath(String text) {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
@@ -107,7 +101,7 @@ final class ApiRequests {
     }
 
     /** Reads a duration such as {@code 30m} or {@code 7d}. */
-    static Duration parseDuration(String text) {
+    public static Duration parseDuration(String text) {
         Matcher matcher = SPAN.matcher(text.strip());
         if (!matcher.matches()) {
             throw usage("a duration such as 30m, 24h or 7d", text);
@@ -122,13 +116,12 @@ final class ApiRequests {
     }
 
     /** Reads cluster time when asked. Expiry is judged by it, so durations must count from it. */
-    static InstantSource clusterTime(GlobalOptions options) {
-        return () -> Instant.parse(
-                options.client().get(of("time")).json().path("clusterTime").asString());
+    public static InstantSource clusterTime(GlobalOptions options) {
+        return () -> Instant.parse(Api.Time.of(options.client().get(of("time"))).clusterTime());
     }
 
     /** Reads a date such as {@code 2031-01-31}, an instant, or a duration from now. */
-    static Instant parseInstant(String text, InstantSource clock) {
+    public static Instant parseInstant(String text, InstantSource clock) {
         try {
             Instant at = SPAN.matcher(text).matches()
                     ? clock.instant().plus(parseDuration(text))

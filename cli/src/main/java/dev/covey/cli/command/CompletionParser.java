@@ -1,5 +1,6 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.apply.ManifestExporter;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiTarget;
@@ -25,11 +26,11 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CompletionParser {
 
     private static final int MOST = 200;
+    private static final String FILES = ApiRequests.of("config-files");
 
     /** Lists that come in one piece, and cannot be searched. */
-    private static final List<String> UNPAGED = List.of(ConfigFileClient.FILES);
-
     private final String last;
+
     private final Map<String, String> values = new HashMap<>();
     private CommandSpec command;
     private Optional<OptionSpec> open = Optional.empty();
@@ -125,10 +126,10 @@ final class CompletionParser {
         }
         return switch (label) {
             case "ROLE" -> List.of("admin", "viewer", "worker", "master", "master,worker", "witness", "observer");
-            case "PATH" -> place.isPositional() ? names(ConfigFileClient.FILES) : List.of();
+            case "PATH" -> place.isPositional() ? names(FILES) : List.of();
             case "SHELL" -> List.of("bash", "zsh", "fish");
             case "KIND" -> ManifestExporter.kinds();
-            case "REPOSITORY" -> names(ApiRequests.of(RepositoryCommands.ALL));
+            case "REPOSITORY" -> names(ApiRequests.of("backup-repositories"));
             default ->
                 KindCatalog.ALL.stream()
                         .filter(kind -> kind.named() && kind.placeholder().equals(label))
@@ -151,11 +152,14 @@ final class CompletionParser {
                     Path.of(directory()));
             ApiClient client = new ApiClient(ApiTarget.find(overrides, LoginContexts.ofUser()))
                     .forCluster(values.get("--cluster"));
-            List<String> names = new ArrayList<>();
-            (UNPAGED.contains(path) ? client.list(path) : client.list(path + ApiRequests.query("q", last), MOST))
-                    .path("items")
-                    .forEach(item -> names.add(CellFormatter.text(item.path(item.has("name") ? "name" : "path"))));
-            return names;
+            if (path.equals(FILES)) {
+                return Api.ConfigFiles.of(client.list(path)).items().stream()
+                        .map(file -> CellFormatter.text(file.path()))
+                        .toList();
+            }
+            return Api.ResourceList.of(client.list(path + ApiRequests.query("q", last), MOST)).items().stream()
+                    .map(item -> CellFormatter.text(item.name()))
+                    .toList();
         } catch (CliException e) {
             return List.of();
         }

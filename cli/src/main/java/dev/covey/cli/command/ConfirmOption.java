@@ -8,12 +8,12 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Asks the user to confirm a destructive command. Without a terminal, it requires {@code --yes}. */
-final class ConfirmOption {
+public final class ConfirmOption {
 
     @Option(
             names = {"-y", "--yes"},
             description = "Skip the confirmation.")
-    boolean yes;
+    public boolean yes;
 
     /** Says on the terminal what the command does, if the user is about to be asked. */
     void explain(String sentence) {
@@ -23,12 +23,12 @@ final class ConfirmOption {
     }
 
     /** Returns a client that asks before it confirms a write that the API marks as destroying data. */
-    ApiClient client(GlobalOptions options) {
+    public ApiClient client(GlobalOptions options) {
         return options.client().confirmingWith(losses -> askToDestroy(options, losses));
     }
 
     /** Shows what the API says will be lost, and throws unless the user agrees. */
-    void askToDestroy(GlobalOptions options, List<String> losses) {
+    public void askToDestroy(GlobalOptions options, List<String> losses) {
         if (!yes) {
             options.output().warnOfLosses(losses);
             ask("Destroy this data");
@@ -36,7 +36,7 @@ final class ConfirmOption {
     }
 
     /** Asks for confirmation and throws unless the user agrees. */
-    void ask(String what) {
+    public void ask(String what) {
         if (yes) {
             return;
         }

@@ -1,6 +1,7 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ProblemDetails;
 import dev.covey.model.KindDescription;
 import dev.covey.model.Problem;
 import java.lang.reflect.AnnotatedElement;
@@ -20,11 +21,9 @@ public final class FieldRefusals {
     /** Returns the message for an error, which may carry a master's problem response. */
     public static String message(CommandSpec command, CliException error) {
         return error.problem()
-                .filter(problem -> problem.has("reason"))
-                .flatMap(problem -> reworded(
-                        command,
-                        problem.path("field").asString(""),
-                        problem.path("reason").asString("")))
+                .map(ProblemDetails::new)
+                .filter(problem -> !problem.reason().isEmpty())
+                .flatMap(problem -> reworded(command, problem.field(), problem.reason()))
                 .orElse(String.valueOf(error.getMessage()));
     }
 

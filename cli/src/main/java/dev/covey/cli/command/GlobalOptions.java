@@ -39,7 +39,7 @@ public final class GlobalOptions {
             defaultValue = "${env:COVEY_SERVER:-" + Option.NULL_VALUE + "}",
             description = "URL of a master, such as https://10.0.0.1:8443.")
     @Nullable
-    String server;
+    public String server;
 
     @Option(
             names = "--token",
@@ -47,7 +47,7 @@ public final class GlobalOptions {
             defaultValue = "${env:COVEY_TOKEN:-" + Option.NULL_VALUE + "}",
             description = "API token. Prefer COVEY_TOKEN, which other users cannot see.")
     @Nullable
-    String token;
+    public String token;
 
     @Option(
             names = "--cluster",
@@ -62,7 +62,7 @@ public final class GlobalOptions {
             paramLabel = "FORMAT",
             defaultValue = "table",
             description = "Output format: table, json or yaml.")
-    OutputFormat format = OutputFormat.TABLE;
+    public OutputFormat format = OutputFormat.TABLE;
 
     private @Nullable ApiClient client;
 
@@ -73,7 +73,7 @@ public final class GlobalOptions {
             LoginContexts contexts = LoginContexts.ofUser();
             ApiTarget target = ApiTarget.find(overrides, contexts);
             MasterLocator locator = server == null ? contexts.locator(target) : MasterLocator.NONE;
-            client = new ApiClient(target, locator, RootCommand.historyOf(spec)).forCluster(cluster);
+            client = new ApiClient(target, locator, CommandLineState.historyOf(spec)).forCluster(cluster);
         }
         return client;
     }
@@ -110,7 +110,7 @@ public final class GlobalOptions {
                 && Files.isReadable(dataDirectory.resolve("node.json"))
                 && (ApiTarget.local(dataDirectory).isPresent()
                         || LoginContexts.ofUser().current().isEmpty());
-        return local && spec != null && spec.root().userObject() instanceof RootCommand root
+        return local && spec != null && spec.root().userObject() instanceof CommandLineState root
                 ? root.statusSource()
                 : Optional.empty();
     }

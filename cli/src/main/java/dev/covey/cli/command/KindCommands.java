@@ -1,5 +1,6 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.FieldTemplate;
@@ -14,13 +15,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -55,7 +56,10 @@ public final class KindCommands {
      * @param wanted the subcommand that will run; if it is a derived one, no other is built
      */
     public static CommandLine group(
-            String name, Optional<CommandGroup> handWritten, String wanted, InstantSource clock) {
+            String name,
+            Optional<CommandGroup> handWritten,
+            Function<String, Optional<WriteHook>> hooks,
+            String wanted) {
         Optional<CommandLine> one = handWritten.flatMap(group -> group.only(wanted));
         if (one.isPresent()) {
             return one.get();
@@ -67,7 +71,9 @@ public final class KindCommands {
         Map<String, Supplier<CommandSpec>> derived = new LinkedHashMap<>();
         derived.put("list", commands::list);
         derived.put("show", commands::show);
-        commands.description.verbs().forEach(verb -> derived.put(verb.name(), () -> commands.write(verb, clock)));
+        commands.description
+                .verbs()
+                .forEach(verb -> derived.put(verb.name(), () -> commands.write(verb, hooks.apply(verb.name()))));
         boolean alone = derived.containsKey(wanted);
         CommandLine group = handWritten
                 .filter(_ -> !alone)
@@ -82,7 +88,7 @@ public final class KindCommands {
     }
 
     /** Returns the declared columns of a kind, for a hand-written {@code show} that adds to them. */
-    static ResourceColumns columns(Kind kind) {
+    public static ResourceColumns columns(Kind kind) {
         return new KindCommands(kind).columns();
     }
 
@@ -113,7 +119,7 @@ public final class KindCommands {
     }
 
     private ResourceColumns columns() {
-        return new ResourceColumns(kind.named() ? List.of(Column.of("Name", "name")) : List.of())
+        return new ResourceColumns(kind.named() ? List.of(Column.of("Name", Api.Resource.NAME)) : List.of())
                 .and(description.columns());
     }
 
@@ -140,11 +146,10 @@ public final class KindCommands {
 
     private void show(CommandSpec spec, GlobalOptions options) {
         String path = ApiRequests.of(kind.plural(), name(spec).orElseThrow());
-        columns().show(options.output(), options.client().get(path).json());
+        columns().show(options.output(), options.client().get(path));
     }
 
-    private CommandSpec write(Verb verb, InstantSource clock) {
-        Optional<WriteHook> hook = WriteHook.of(kind, verb.name(), clock);
+    private CommandSpec write(Verb verb, Optional<WriteHook> hook) {
         ConfirmOption confirm = new ConfirmOption();
         SettingOptions settings = new SettingOptions(description.options(), verb.name());
         List<Flag> flags = description.flags().stream()

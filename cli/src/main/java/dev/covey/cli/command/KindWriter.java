@@ -1,5 +1,6 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
@@ -12,14 +13,12 @@ import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.ShellWords;
-import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -28,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param plan true for a dry run
  * @param flags the query parameters to turn on, such as {@code force}
  */
-record KindWriter(
+public record KindWriter(
         GlobalOptions options,
         Kind kind,
         Verb verb,
@@ -55,7 +54,7 @@ record KindWriter(
         String path = ApiRequests.of(kind.plural(), name);
         ApiClient client = confirm.client(options);
         ApiReply reply = switch (verb.name()) {
-            case "create" -> client.post(ApiRequests.of(kind.plural()) + query, body.put("name", name));
+            case "create" -> client.post(ApiRequests.of(kind.plural()) + query, body.put(Api.Resource.NAME, name));
             case "update" -> client.patch(path + query, body);
             case "delete" -> client.delete(path + query);
             default -> client.post(path + ":" + verb.name() + query, body);
@@ -69,7 +68,7 @@ record KindWriter(
                                 .replace("%s", ShellWords.lastArgument(name)))
                 .strip();
         if (plan) {
-            options.output().plan(reply.json());
+            options.output().plan(reply);
         } else if (verb.name().equals("delete")) {
             hook.deleted(options, name, sentence);
         } else {
@@ -83,13 +82,11 @@ record KindWriter(
      */
     void matching(Optional<String> filter, ConfirmOption confirm) {
         hook.checkBulk(body);
-        List<JsonNode> selected = options.client()
-                .list(ApiRequests.of(kind.plural()) + ApiRequests.query("filter", filter.orElse(null)))
-                .path("items")
-                .valueStream()
-                .<JsonNode>map(item -> Json.object()
-                        .put("name", item.path("name").asString())
-                        .put("revision", item.path("revision").asLong()))
+        List<Api.BulkRequest.Item> selected = Api.ResourceList.of(options.client()
+                        .list(ApiRequests.of(kind.plural()) + ApiRequests.query("filter", filter.orElse(null))))
+                .items()
+                .stream()
+                .map(item -> new Api.BulkRequest.Item().name(item.name()).revision(item.revision()))
                 .toList();
         List<String> losses = plan || confirm.yes
                 ? List.of()
@@ -105,15 +102,15 @@ record KindWriter(
                             count(selected.size()),
                             selected.stream()
                                     .limit(NAMES_SHOWN)
-                                    .map(item -> CellFormatter.text(item.path("name")))
+                                    .map(item -> CellFormatter.text(item.name()))
                                     .collect(Collectors.joining(", ")),
                             selected.size() > NAMES_SHOWN ? ", …" : ""));
         }
         report(sendAll(selected, query(plan, confirm.yes || !losses.isEmpty())));
     }
 
-    private List<JsonNode> sendAll(List<JsonNode> items, String query) {
-        List<JsonNode> results = new ArrayList<>();
+    private List<Api.BulkResult.Item> sendAll(List<Api.BulkRequest.Item> items, String query) {
+        List<Api.BulkResult.Item> results = new ArrayList<>();
         while (results.size() < items.size()) {
             results.addAll(send(
                     items.subList(results.size(), Math.min(items.size(), results.size() + ITEMS_PER_REQUEST)), query));
@@ -121,62 +118,62 @@ record KindWriter(
         return results;
     }
 
-    private static List<String> losses(JsonNode item) {
-        return CellFormatter.texts(item.path("destroys"));
+    private static List<String> losses(Api.BulkResult.Item item) {
+        return CellFormatter.texts(item.destroys());
     }
 
     /** Returns the results of a first part of the items. The rest was skipped, and can be sent again. */
-    private List<JsonNode> send(List<JsonNode> items, String query) {
-        ObjectNode request = Json.object().put("action", verb.name()).set("body", body);
-        request.putArray("items").addAll(items);
-        JsonNode all = options.client()
-                .post(ApiRequests.of(kind.plural()) + ":bulk" + query, request)
-                .json()
-                .path("items");
-        List<JsonNode> tried = all.valueStream()
-                .takeWhile(item -> !outcome(item).equals("skipped"))
+    private List<Api.BulkResult.Item> send(List<Api.BulkRequest.Item> items, String query) {
+        Api.BulkRequest request = new Api.BulkRequest().action(verb.name());
+        request.editBody().setAll(body);
+        List<Api.BulkResult.Item> all = Api.BulkResult.of(
+                        options.client().post(ApiRequests.of(kind.plural()) + ":bulk" + query, request.items(items)))
+                .items();
+        List<Api.BulkResult.Item> tried = all.stream()
+                .takeWhile(item -> !item.outcome().equals("skipped"))
                 .toList();
-        return tried.isEmpty() ? all.valueStream().toList() : tried;
+        return tried.isEmpty() ? all : tried;
     }
 
     /** Prints the results of a bulk request, and throws if any has failed. */
-    void report(List<JsonNode> results) {
-        long changed =
-                results.stream().filter(item -> outcome(item).equals("changed")).count();
-        List<JsonNode> failed = results.stream()
-                .filter(item -> !outcome(item).endsWith("changed"))
+    public void report(List<Api.BulkResult.Item> results) {
+        long changed = results.stream()
+                .filter(item -> item.outcome().equals("changed"))
+                .count();
+        List<Api.BulkResult.Item> failed = results.stream()
+                .filter(item -> !item.outcome().endsWith("changed"))
                 .toList();
-        ObjectNode document = Json.object();
-        document.putArray("items").addAll(results);
+
         if (!options.output().isMachineReadable()) {
             (plan ? results : failed).forEach(item -> options.output().lines(lines(item)));
         }
         options.output()
                 .done(
-                        document,
+                        new Api.BulkResult().items(results),
                         "%s matched; %d %s."
                                 .formatted(count(results.size()), changed, plan ? "would change" : "changed"));
         if (!failed.isEmpty()) {
-            boolean unknown = failed.stream().anyMatch(item -> outcome(item).equals("unknown"));
+            boolean unknown = failed.stream().anyMatch(item -> item.outcome().equals("unknown"));
             throw new CliException(
                     unknown ? ExitCode.UNKNOWN : ExitCode.FAILED, "It failed for %s.".formatted(count(failed.size())));
         }
     }
 
-    private List<String> lines(JsonNode item) {
-        String name = CellFormatter.text(item.path("name"));
-        String why = CellFormatter.text(item.has("problem") ? item.at("/problem/detail") : item.path("outcome"));
+    private List<String> lines(Api.BulkResult.Item item) {
+        String name = CellFormatter.text(item.name());
+        String why = CellFormatter.text(item.hasProblem() ? item.problem().detail() : item.outcome());
         if (!plan) {
             return List.of(name + ": " + why);
         }
-        if (outcome(item).equals("changed")) {
-            PlanEntry entry = PlanEntry.of(
-                    item.has("fields") ? "update" : verb.name(),
-                    ((ObjectNode) item).deepCopy().put("kind", kind.word()));
+        if (item.outcome().equals("changed")) {
+            List<PlanEntry.Field> fields = item.fields().stream()
+                    .map(each -> PlanEntry.Field.changed(each.field(), each.from(), each.to()))
+                    .toList();
+            PlanEntry entry = PlanEntry.of(item.hasFields() ? "update" : verb.name(), kind.word(), name, fields);
             return Stream.concat(entry.lines().stream(), PlanEntry.losses(losses(item)).stream())
                     .toList();
         }
-        List<String> notes = outcome(item).endsWith("changed") ? List.of() : List.of(why);
+        List<String> notes = item.outcome().endsWith("changed") ? List.of() : List.of(why);
         return new PlanEntry("unchanged", "%s '%s'".formatted(kind.word(), name), List.of(), notes).lines();
     }
 
@@ -192,10 +189,6 @@ record KindWriter(
 
     private String count(int resources) {
         return PluralForms.count(resources, kind.word(), kind.plural());
-    }
-
-    private static String outcome(JsonNode item) {
-        return item.path("outcome").asString();
     }
 
     private static String capitalized(String word) {

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select and order the rows of a list. */
-final class ListOptions {
+public final class ListOptions {
 
     @Option(names = "--search", paramLabel = "TEXT", description = "List only those whose name contains this text.")
     @Nullable
@@ -24,7 +24,7 @@ final class ListOptions {
     String sort;
 
     /** Returns the query for the first page, or for the one with the token {@code next}. */
-    String query(@Nullable String next) {
+    public String query(@Nullable String next) {
         return (ApiRequests.query("q", search)
                         + ApiRequests.query("filter", filter)
                         + ApiRequests.query("sort", sort)
@@ -33,12 +33,12 @@ final class ListOptions {
     }
 
     /** Prints the selected resources of a collection, such as {@code users}. */
-    void print(GlobalOptions options, String collection, TextTable table) {
+    public void print(GlobalOptions options, String collection, TextTable<?> table) {
         print(options, collection, table, "There are no %s.".formatted(collection));
     }
 
     /** Prints the selected resources of a collection, or a sentence if it has none at all. */
-    void print(GlobalOptions options, String collection, TextTable table, String whenEmpty) {
+    public void print(GlobalOptions options, String collection, TextTable<?> table, String whenEmpty) {
         String query = query(null);
         options.output()
                 .list(

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param collection the resources that the arguments name, such as {@code nodes}
  */
-record NameArguments(GlobalOptions options, String collection) {
+public record NameArguments(GlobalOptions options, String collection) {
 
     /** Splits the values of a repeatable option at commas; null stays null. */
     @Nullable
-    List<String> split(@Nullable List<String> values) {
+    public List<String> split(@Nullable List<String> values) {
         return values == null
                 ? null
                 : values.stream()
@@ -26,7 +26,7 @@ record NameArguments(GlobalOptions options, String collection) {
     }
 
     /** Splits {@code NAME[:PATH]}. A path has no colon. */
-    String[] splitPath(String value) {
+    public String[] splitPath(String value) {
         int colon = value.lastIndexOf(':');
         return colon < 0 || exists(value)
                 ? new String[] {value}

@@ -1,7 +1,9 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.json.JsonSource;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.cluster.OperationSpec;
@@ -13,17 +15,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Mixin;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Prints an operation's stages and log until it finishes. */
-final class OperationFollower {
+public final class OperationFollower {
 
     /** How long no master may answer while they swap places. */
     private static final Duration SWAP_OUTAGE = Duration.ofMinutes(2);
 
     @Mixin
-    WaitOptions waitOptions = new WaitOptions();
+    public WaitOptions waitOptions = new WaitOptions();
 
     private final Set<String> begun = new HashSet<>();
     private List<String> logged = List.of();
@@ -32,31 +32,32 @@ final class OperationFollower {
     private String result = "";
 
     /** Keeps following while the master is away for up to this long. */
-    void tolerateRestarts(Duration timeout) {
+    public void tolerateRestarts(Duration timeout) {
         restartTimeout = timeout;
     }
 
     /** Follows an operation unless {@code --no-wait} is set; throws if it does not succeed. */
-    void await(GlobalOptions globalOptions, JsonNode operation, InstantSource clock) {
+    public void await(GlobalOptions globalOptions, JsonSource answer, InstantSource clock) {
+        Api.Operation operation = Api.Operation.of(answer);
         OutputPrinter output = globalOptions.output();
-        String id = operation.path("id").asString();
+        String id = operation.id();
         if (!waitOptions.wait) {
             output.done(operation, "Operation " + id + " has started.");
             return;
         }
-        logged = lines(operation.path("status"));
-        if (operation.path("type").asString("").equals(OperationSpec.MASTER_SWAP)) {
+        logged = lines(operation.status());
+        if (operation.type().equals(OperationSpec.MASTER_SWAP)) {
             tolerateRestarts(SWAP_OUTAGE);
             replacesLocalMaster = globalOptions.usesLocalMaster();
         }
-        JsonNode last =
+        Api.Operation last =
                 restartTimeout.isZero() ? follow(globalOptions, id, clock) : poll(globalOptions, operation, clock);
         if (output.isMachineReadable()) {
             output.document(last);
         }
-        JsonNode status = last.path("status");
-        result = CellFormatter.text(status.path("result"));
-        String state = CellFormatter.text(status.path("state"));
+        Api.Operation.Status status = last.status();
+        result = CellFormatter.text(status.result());
+        String state = CellFormatter.text(status.state());
         if (!state.equals("Succeeded")) {
             throw new CliException(
                     ExitCode.FAILED,
@@ -66,7 +67,7 @@ final class OperationFollower {
     }
 
     /** Like {@link #await}, and prints the result as a sentence that begins with {@code lead}. */
-    void awaitResult(GlobalOptions options, JsonNode operation, InstantSource clock, String lead) {
+    public void awaitResult(GlobalOptions options, JsonSource operation, InstantSource clock, String lead) {
         await(options, operation, clock);
         if (waitOptions.wait && !options.output().isMachineReadable()) {
             options.output().done(operation, lead + " " + result + ".");
@@ -74,22 +75,23 @@ final class OperationFollower {
     }
 
     /** Returns the result of the operation that was followed; empty with {@code --no-wait}. */
-    String result() {
+    public String result() {
         return result;
     }
 
-    private JsonNode follow(GlobalOptions globalOptions, String id, InstantSource clock) {
+    private Api.Operation follow(GlobalOptions globalOptions, String id, InstantSource clock) {
         return waitOptions.awaitFirst(
                 globalOptions,
                 clock,
                 "operations",
-                item -> item.path("id").asString("").equals(id) && ended(globalOptions.output(), item),
+                Api.Operation::of,
+                item -> item.id().equals(id) && ended(globalOptions.output(), item),
                 stillRunning(id));
     }
 
-    private JsonNode poll(GlobalOptions options, JsonNode started, InstantSource clock) {
-        String id = started.path("id").asString();
-        JsonNode operation = started;
+    private Api.Operation poll(GlobalOptions options, Api.Operation started, InstantSource clock) {
+        String id = started.id();
+        Api.Operation operation = started;
         Instant answered = clock.instant();
         Instant end = answered.plus(ApiRequests.parseDuration(waitOptions.timeout));
         while (clock.instant().isBefore(end)) {
@@ -97,8 +99,7 @@ final class OperationFollower {
                 return demoted(options.output(), operation);
             }
             try {
-                operation =
-                        options.client().get(ApiRequests.of("operations", id)).json();
+                operation = Api.Operation.of(options.client().get(ApiRequests.of("operations", id)));
                 if (ended(options.output(), operation)) {
                     return operation;
                 }
@@ -115,11 +116,10 @@ final class OperationFollower {
     }
 
     /** The demotion is a swap's last step, and it ends root's access to the API on this machine. */
-    private static JsonNode demoted(OutputPrinter output, JsonNode last) {
+    private static Api.Operation demoted(OutputPrinter output, Api.Operation last) {
         output.note("The swap is complete, and this node is a worker. Run further commands on the new" + " master.");
-        ObjectNode done = last.deepCopy().asObject();
-        ObjectNode status = done.withObjectProperty("status").put("state", "Succeeded");
-        status.path("stages").forEach(stage -> stage.asObject().put("state", "Succeeded"));
+        Api.Operation done = Api.Operation.of(last.json().deepCopy());
+        done.editStatus().state("Succeeded").stages().forEach(stage -> stage.state("Succeeded"));
         return done;
     }
 
@@ -128,27 +128,27 @@ final class OperationFollower {
                 .formatted(waitOptions.timeout, id);
     }
 
-    private boolean ended(OutputPrinter output, JsonNode operation) {
-        JsonNode status = operation.path("status");
-        if (status.path("attempt").asInt(0) < operation.path("attempt").asInt(0)) {
+    private boolean ended(OutputPrinter output, Api.Operation operation) {
+        Api.Operation.Status status = operation.status();
+        if (status.attempt() < operation.attempt()) {
             return false; // status of the previous attempt
         }
-        for (JsonNode stage : status.path("stages")) {
-            String name = CellFormatter.text(stage.path("name"));
-            if (!stage.path("state").asString("").equals("Pending") && begun.add(name)) {
+        for (Api.Operation.Status.Stage stage : status.stages()) {
+            String name = CellFormatter.text(stage.name());
+            if (!stage.state().equals("Pending") && begun.add(name)) {
                 output.note(name);
             }
         }
         log(output, status);
-        return switch (status.path("state").asString("")) {
+        return switch (status.state()) {
             case "Succeeded", "Failed", "Cancelled" -> true;
             default -> false;
         };
     }
 
     /** Prints new log lines, except the result, which is printed at the end. */
-    private void log(OutputPrinter output, JsonNode status) {
-        String outcome = CellFormatter.text(status.path("result"));
+    private void log(OutputPrinter output, Api.Operation.Status status) {
+        String outcome = CellFormatter.text(status.result());
         List<String> log = lines(status);
         for (String line : log.subList(known(log), log.size())) {
             if (!line.equals(outcome)) {
@@ -167,7 +167,7 @@ final class OperationFollower {
         return many;
     }
 
-    private static List<String> lines(JsonNode status) {
-        return status.path("log").valueStream().map(CellFormatter::text).toList();
+    private static List<String> lines(Api.Operation.Status status) {
+        return CellFormatter.texts(status.log());
     }
 }

@@ -7,14 +7,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /** Reads passwords and keys from streams, because command arguments are visible to all local users. */
-final class SecretReader {
+public final class SecretReader {
 
     private static final int LONGEST = 64 * 1024;
 
     private SecretReader() {}
 
     /** Reads a password from standard input; fails if it is empty. */
-    static String fromInput() {
+    public static String fromInput() {
         try {
             String password = text(System.in);
             if (!password.isEmpty()) {
@@ -27,7 +27,7 @@ final class SecretReader {
     }
 
     /** Reads a whole stream and strips trailing whitespace. */
-    static String text(InputStream in) throws IOException {
+    public static String text(InputStream in) throws IOException {
         byte[] content = in.readNBytes(LONGEST + 1);
         if (content.length > LONGEST) {
             throw new CliException(ExitCode.USAGE, "The secret is larger than 64 KiB.");

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a secret from a file, standard input or an environment variable. */
-final class SecretSource {
+public final class SecretSource {
 
     private static final int LONGEST = 4096;
     private static final Path INPUT = Path.of("-");
@@ -21,7 +21,7 @@ final class SecretSource {
     /**
      * Returns the first line of the file ({@code -} for standard input), or the variable's value if no file is given.
      */
-    static Optional<String> read(@Nullable Path file, String variable) {
+    public static Optional<String> read(@Nullable Path file, String variable) {
         if (file == null) {
             return Optional.ofNullable(System.getenv(variable)).filter(text -> !text.isEmpty());
         }

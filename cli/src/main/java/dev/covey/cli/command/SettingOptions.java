@@ -1,5 +1,6 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.TextFile;
@@ -94,7 +95,7 @@ final class SettingOptions {
         switch (value) {
             case Boolean on
             when option.type().equals("switch") ->
-                body.withObjectProperty("labels").put(field, on ? null : "off");
+                body.withObjectProperty(Api.Resource.LABELS).put(field, on ? null : "off");
             case Boolean flag -> body.put(field, flag);
             case Long number -> body.put(field, number);
             case BigDecimal cores -> body.put(field, ApiRequests.milli(option.name(), cores));

@@ -19,7 +19,7 @@ public final class StatusOptions {
     }
 
     /** Examines the cluster from this machine's node; empty if the command is about another. */
-    Optional<StatusReport> examine(GlobalOptions options) {
+    public Optional<StatusReport> examine(GlobalOptions options) {
         Duration wait = timeout();
         return options.statusSource().map(source -> source.examine(options.dataDirectory(), wait));
     }

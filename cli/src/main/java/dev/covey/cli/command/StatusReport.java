@@ -19,6 +19,15 @@ import tools.jackson.databind.node.ObjectNode;
 public record StatusReport(
         JsonNode cluster, JsonNode masters, JsonNode nodes, List<String> problems, boolean answered) {
 
+    /** The field that a node adds to the quorum, with its own verdict as a text. */
+    public static final String SUMMARY = "summary";
+
+    /** The field that a node adds to the quorum, to say whether its verdict is certain. */
+    public static final String CERTAIN = "certain";
+
+    /** The field that a node adds to another's status without a quorum, with the state that it had before. */
+    public static final String LAST_KNOWN = "lastKnown";
+
     /** Examines the cluster from a node on this machine. The program supplies it. */
     @FunctionalInterface
     public interface Source {
@@ -27,7 +36,7 @@ public record StatusReport(
     }
 
     /** Adds the problems, if there are any, to a document for programs. */
-    JsonNode withProblems(JsonNode document) {
+    public JsonNode withProblems(JsonNode document) {
         if (!problems.isEmpty() && document instanceof ObjectNode object) {
             problems.forEach(object.putArray("problems")::add);
         }
@@ -35,7 +44,7 @@ public record StatusReport(
     }
 
     /** Prints the problems for a person, and ends with exit code 6 if no master answered. */
-    void finish(OutputPrinter output) {
+    public void finish(OutputPrinter output) {
         if (!output.isMachineReadable()) {
             problems.forEach(problem -> output.note("Problem: " + CellFormatter.safe(problem)));
         }

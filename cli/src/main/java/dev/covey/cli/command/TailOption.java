@@ -4,7 +4,7 @@ import dev.covey.model.FieldChecks;
 import picocli.CommandLine.Option;
 
 /** The option that limits a log, such as the events, to its newest entries. */
-final class TailOption {
+public final class TailOption {
 
     private static final int MOST = 1_000_000;
 
@@ -14,7 +14,7 @@ final class TailOption {
             description = "Show only the newest N entries. Defaults to 1000.")
     int items = 1000;
 
-    int items() {
+    public int items() {
         FieldChecks.range("--last", items, 1, MOST);
         return items;
     }

@@ -6,12 +6,13 @@ import dev.covey.cli.client.ExitCode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
 /** The {@code --wait} and {@code --timeout} options of long-running commands. */
-final class WaitOptions {
+public final class WaitOptions {
 
     private static final int MAX_TRIES = 30;
 
@@ -21,29 +22,35 @@ final class WaitOptions {
             defaultValue = "true",
             fallbackValue = "true",
             description = "Wait for completion (default), or return immediately.")
-    boolean wait = true;
+    public boolean wait = true;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             description = "Maximum time to wait, such as 10m. Defaults to 1h.")
-    String timeout = "1h";
+    public String timeout = "1h";
 
     /**
      * Watches a list and returns the first matching item, starting with existing items.
      *
      * @param late the error message on timeout
      */
-    JsonNode awaitFirst(
-            GlobalOptions options, InstantSource clock, String list, Predicate<JsonNode> wanted, String late) {
+    public <T> T awaitFirst(
+            GlobalOptions options,
+            InstantSource clock,
+            String list,
+            Function<JsonNode, T> view,
+            Predicate<T> wanted,
+            String late) {
         Instant end = clock.instant().plus(ApiRequests.parseDuration(timeout));
         for (int tries = 0; tries < MAX_TRIES && clock.instant().isBefore(end); tries++) {
             try (EventStreamReader events =
                     new EventStreamReader(options.client().events(ApiRequests.of(list) + "?watch=true"))) {
                 var event = events.next(() -> clock.instant().isBefore(end));
                 while (event.isPresent()) {
-                    if (wanted.test(event.get().item())) {
-                        return event.get().item();
+                    T item = view.apply(event.get().item());
+                    if (wanted.test(item)) {
+                        return item;
                     }
                     event = events.next(() -> clock.instant().isBefore(end));
                 }

@@ -1,9 +1,6 @@
 package dev.covey.cli.command;
 
-import dev.covey.model.Kind;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,27 +9,10 @@ import tools.jackson.databind.node.ObjectNode;
  * The hand-written part of a derived write. It is a picocli mixin: it may declare further options, and its
  * {@code @Command} replaces the command's name and description.
  */
-interface WriteHook {
+public interface WriteHook {
 
     /** Does nothing. */
     WriteHook NONE = new WriteHook() {};
-
-    /** Returns a new hook for a write, if the write has one. */
-    static Optional<WriteHook> of(Kind kind, String verb, InstantSource clock) {
-        return Optional.ofNullable(
-                switch (kind.word() + " " + verb) {
-                    case "cloud create" -> new CloudLoginOptions();
-                    case "instance create" -> new InstanceWrites.Create(clock);
-                    case "instance update" -> new InstanceWrites.Update(clock);
-                    case "instance delete" -> new InstanceDeletion();
-                    case "node drain", "node maintenance" -> new DrainWaiter(clock);
-                    case "secret create" -> new SecretWrites.Create();
-                    case "secret update" -> new SecretWrites.Update();
-                    case "secret rotate" -> new SecretWrites.Rotate();
-                    case "volume create", "volume update" -> new VolumeWaiter(clock);
-                    default -> null;
-                });
-    }
 
     /** Returns the parameters that follow the resource's name. picocli does not let a mixin declare them. */
     default List<PositionalParamSpec> parameters() {

@@ -1,4 +1,10 @@
-/** The CLI commands that call the REST API, one class per command group. */
+/**
+ * What all commands share: the global options, confirmations, waiting, completion, and the commands that are derived
+ * from a kind.
+ *
+ * <p>The hand-written commands are in one package for each area, and depend in one direction: this package, then
+ * {@code cluster}, then {@code vpn} and {@code guests}, then {@code elastic}. {@code CliFactory} puts them together.
+ */
 @NullMarked
 package dev.covey.cli.command;
 

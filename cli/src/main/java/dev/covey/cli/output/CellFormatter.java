@@ -26,8 +26,17 @@ public final class CellFormatter {
         if (node.isArray()) {
             return node.valueStream().map(CellFormatter::text).collect(Collectors.joining(","));
         }
-        String text = node.isValueNode() ? node.asString() : node.toString();
+        return text(node.isValueNode() ? node.asString() : node.toString());
+    }
+
+    /** Makes a text safe to print on one line. */
+    public static String text(String text) {
         return safe(text).replace('\n', '?');
+    }
+
+    /** Joins texts with commas, safe to print on one line. */
+    public static String text(List<String> texts) {
+        return text(String.join(",", texts));
     }
 
     /** Formats a value that the API holds in a base unit. */
@@ -36,7 +45,7 @@ public final class CellFormatter {
             case TRAFFIC -> bytes(node);
             case CAPACITY -> capacity(node);
             case CORES -> cores(node.asLong(0));
-            case DATE -> time(node);
+            case DATE -> time(text(node));
             case SECONDS -> node.isNumber() ? duration(node.asLong()) : "";
             case PLAIN, MINUTES, FILE -> node.isObject() ? pairs(node) : text(node);
         };
@@ -52,7 +61,7 @@ public final class CellFormatter {
 
     private static String pairs(JsonNode map) {
         return map.propertyStream()
-                .map(each -> safe(each.getKey()).replace('\n', '?') + "=" + text(each.getValue()))
+                .map(each -> text(each.getKey()) + "=" + text(each.getValue()))
                 .collect(Collectors.joining(","));
     }
 
@@ -68,13 +77,12 @@ public final class CellFormatter {
 
     /** Sanitizes and truncates user input for quoting in a one-line message. */
     public static String quoted(String text) {
-        String line = safe(text).replace('\n', '?');
-        return DisplayNames.abbreviated(line, MAX_QUOTE + 1);
+        return DisplayNames.abbreviated(text(text), MAX_QUOTE + 1);
     }
 
     /** Formats a time to the second, such as {@code 2031-01-31T12:00:00Z}. */
-    public static String time(JsonNode node) {
-        return text(node).replaceFirst("\\.[0-9]+Z$", "Z");
+    public static String time(String time) {
+        return text(time).replaceFirst("\\.[0-9]+Z$", "Z");
     }
 
     /** A number of bytes with a unit. */
@@ -124,5 +132,10 @@ public final class CellFormatter {
     /** Returns the text of each item of a list; none if the list is missing. */
     public static List<String> texts(JsonNode list) {
         return list.valueStream().map(CellFormatter::text).toList();
+    }
+
+    /** Makes each text safe to print on one line. */
+    public static List<String> texts(List<String> texts) {
+        return texts.stream().map(CellFormatter::text).toList();
     }
 }

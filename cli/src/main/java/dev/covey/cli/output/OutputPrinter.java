@@ -1,10 +1,13 @@
 package dev.covey.cli.output;
 
+import dev.covey.cli.api.Api;
+import dev.covey.cli.json.JsonSource;
 import dev.covey.model.json.Json;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Prints CLI results to standard output and all other messages to standard error, so that scripts can parse the
@@ -23,18 +26,28 @@ public final class OutputPrinter {
         this.err = err;
     }
 
+    /** Returns a document that lists these items, as the API's lists do. */
+    public static ObjectNode items(JsonNode items) {
+        return Json.object().set(Api.ResourceList.ITEMS, items);
+    }
+
     /** Returns whether the format is JSON or YAML. */
     public boolean isMachineReadable() {
         return format != OutputFormat.TABLE;
     }
 
     /** Prints a list: a table of its items, or the whole answer. */
-    public void list(JsonNode answer, TextTable table, String whenEmpty) {
+    public void list(JsonSource answer, TextTable<?> table, String whenEmpty) {
+        list(answer.json(), table, whenEmpty);
+    }
+
+    /** Prints a list, which is an array or an object with items. */
+    public void list(JsonNode answer, TextTable<?> table, String whenEmpty) {
         if (isMachineReadable()) {
             document(answer);
             return;
         }
-        JsonNode items = answer.isArray() ? answer : answer.path("items");
+        JsonNode items = answer.isArray() ? answer : Api.ResourceList.of(answer).itemsJson();
         if (items.isEmpty()) {
             note(whenEmpty);
         } else {
@@ -43,12 +56,23 @@ public final class OutputPrinter {
         out.flush();
     }
 
+    /** Prints a list that the command has made itself: its rows, or its document. */
+    public void list(JsonNode document, List<TableRow> rows, String whenEmpty) {
+        if (isMachineReadable()) {
+            document(document);
+        } else if (rows.isEmpty()) {
+            note(whenEmpty);
+        } else {
+            lines(TextTable.aligned(rows.getFirst().headings, rows));
+        }
+    }
+
     /** Prints one resource, field by field or as a document. */
-    public void show(JsonNode answer) {
+    public void show(JsonSource answer) {
         if (isMachineReadable()) {
             document(answer);
         } else {
-            fields("", answer);
+            fields("", answer.json());
         }
         out.flush();
     }
@@ -62,19 +86,25 @@ public final class OutputPrinter {
         }
     }
 
+    /** Reports a successful change, as a sentence or as the API's answer. */
+    public void done(JsonSource answer, String sentence) {
+        done(answer.json(), sentence);
+    }
+
     /** Prints the answer to a dry run. */
-    public void plan(JsonNode plan) {
+    public void plan(JsonSource answer) {
+        Api.Plan plan = Api.Plan.of(answer);
         if (isMachineReadable()) {
             document(plan);
             return;
         }
         PlanEntry.of(plan).forEach(entry -> lines(entry.lines()));
-        plan.path("effects").forEach(effect -> out.println(CellFormatter.text(effect)));
-        PlanEntry.losses(CellFormatter.texts(plan.path("destroys"))).forEach(out::println);
-        plan.path("refusal")
-                .asOptional()
-                .ifPresent(
-                        refusal -> out.println("It would be refused: " + CellFormatter.text(refusal.path("detail"))));
+        plan.effects().forEach(effect -> out.println(CellFormatter.text(effect)));
+        PlanEntry.losses(CellFormatter.texts(plan.destroys())).forEach(out::println);
+        if (plan.hasRefusal()) {
+            out.println(
+                    "It would be refused: " + CellFormatter.text(plan.refusal().detail()));
+        }
         out.flush();
         note("This is a plan. Nothing was changed.");
     }
@@ -111,6 +141,11 @@ public final class OutputPrinter {
     public void note(String text) {
         err.println(text);
         err.flush();
+    }
+
+    /** Prints an answer of the API in the chosen format. */
+    public void document(JsonSource answer) {
+        document(answer.json());
     }
 
     /** Prints a document in the chosen format. */

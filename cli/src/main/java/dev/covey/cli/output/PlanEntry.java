@@ -1,9 +1,9 @@
 package dev.covey.cli.output;
 
+import dev.covey.cli.api.Api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /**
  * One resource in the plan that {@code --plan} prints.
@@ -14,25 +14,31 @@ import tools.jackson.databind.JsonNode;
 public record PlanEntry(String action, String title, List<Field> fields, List<String> notes) {
 
     /** A changed field, with its values as JSON text. A new resource has no previous value. */
-    public record Field(String name, Optional<String> from, String to) {}
+    public record Field(String name, Optional<String> from, String to) {
+
+        /** Returns a field that had a value before. */
+        public static Field changed(String name, String from, String to) {
+            return new Field(CellFormatter.text(name), Optional.of(CellFormatter.text(from)), CellFormatter.text(to));
+        }
+    }
 
     /** Returns the entries of the API's answer to a dry run. */
-    static List<PlanEntry> of(JsonNode plan) {
+    static List<PlanEntry> of(Api.Plan plan) {
         List<PlanEntry> entries = new ArrayList<>();
-        plan.path("creates").forEach(each -> entries.add(of("create", each)));
-        plan.path("updates").forEach(each -> entries.add(of("update", each)));
-        plan.path("removes").forEach(each -> entries.add(of("delete", each)));
+        plan.creates().forEach(each -> entries.add(of("create", each.kind(), each.name(), List.of())));
+        for (Api.Plan.Update update : plan.updates()) {
+            List<Field> fields = update.fields().stream()
+                    .map(each -> Field.changed(each.field(), each.from(), each.to()))
+                    .toList();
+            entries.add(of("update", update.kind(), update.name(), fields));
+        }
+        plan.removes().forEach(each -> entries.add(of("delete", each.kind(), each.name(), List.of())));
         return entries;
     }
 
-    /** Returns the entry of an object with a {@code kind}, a {@code name} and perhaps changed {@code fields}. */
-    public static PlanEntry of(String action, JsonNode resource) {
-        List<Field> fields = resource.path("fields")
-                .valueStream()
-                .map(field -> new Field(text(field, "field"), Optional.of(text(field, "from")), text(field, "to")))
-                .toList();
-        return new PlanEntry(
-                action, "%s '%s'".formatted(text(resource, "kind"), text(resource, "name")), fields, List.of());
+    /** Returns the entry of a resource, without notes. */
+    public static PlanEntry of(String action, String kind, String name, List<Field> fields) {
+        return new PlanEntry(action, CellFormatter.text("%s '%s'".formatted(kind, name)), fields, List.of());
     }
 
     /** Returns the lines that mark the data which a write destroys. */
@@ -40,10 +46,6 @@ public record PlanEntry(String action, String title, List<Field> fields, List<St
         return sentences.stream()
                 .map(sentence -> "! Destroys data: " + sentence)
                 .toList();
-    }
-
-    private static String text(JsonNode node, String field) {
-        return CellFormatter.text(node.path(field));
     }
 
     /** Returns its lines, which are safe to print. */

@@ -1,5 +1,7 @@
 package dev.covey.cli.output;
 
+import dev.covey.cli.api.Api;
+import dev.covey.cli.json.JsonSource;
 import dev.covey.model.KindDescription.Column;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,30 +24,37 @@ public record ResourceColumns(List<Column> columns) {
     }
 
     /** Returns the table for {@code list}. */
-    public TextTable table() {
-        return new TextTable(columns.stream()
-                .filter(Column::inList)
-                .map(column -> new TableColumn(
-                        column.heading().toUpperCase(Locale.ROOT), item -> String.join(", ", cells(column, item))))
-                .toArray(TableColumn[]::new));
+    public TextTable<Api.Resource> table() {
+        return new TextTable<>(Api.Resource::of, this::row);
+    }
+
+    private TableRow row(Api.Resource item) {
+        TableRow row = new TableRow();
+        for (Column column : columns) {
+            if (column.inList()) {
+                row.text(column.heading().toUpperCase(Locale.ROOT), String.join(", ", cells(column, item.json())));
+            }
+        }
+        return row;
     }
 
     /** Prints a line for each column that has a value, then labels, age and id; or the document, if that is wanted. */
-    public void show(OutputPrinter output, JsonNode item) {
+    public void show(OutputPrinter output, JsonSource answer) {
+        Api.Resource item = Api.Resource.of(answer);
         if (output.isMachineReadable()) {
             output.document(item);
             return;
         }
         Map<String, List<String>> facts = new LinkedHashMap<>();
-        columns.forEach(column -> facts.put(column.heading(), cells(column, item)));
+        columns.forEach(column -> facts.put(column.heading(), cells(column, item.json())));
         facts.put(
                 "Labels",
-                item.path("labels")
+                item.labels()
                         .propertyStream()
                         .map(label -> CellFormatter.safe(label.getKey()) + "=" + CellFormatter.text(label.getValue()))
                         .toList());
-        facts.putIfAbsent("Created", List.of(CellFormatter.time(item.path("createdAt"))));
-        facts.putIfAbsent("Id", List.of(CellFormatter.text(item.path("id"))));
+        facts.putIfAbsent("Created", List.of(CellFormatter.time(item.createdAt())));
+        facts.putIfAbsent("Id", List.of(CellFormatter.text(item.id())));
         facts.values().removeIf(values -> String.join("", values).isEmpty());
         int width = facts.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
         List<String> lines = new ArrayList<>();

@@ -2,11 +2,13 @@ package dev.covey.cli.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Renders rows as a text table with aligned columns. */
-public final class TextTable {
+public final class TextTable<T> {
 
     private static final Pattern GRAPHEME = Pattern.compile("\\X");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Mn}]+");
@@ -17,21 +19,32 @@ public final class TextTable {
                     + "\\x{AC00}-\\x{D7A3}\\x{F900}-\\x{FAFF}\\x{FE30}-\\x{FE6F}\\x{FF01}-\\x{FF60}"
                     + "\\x{FFE0}-\\x{FFE6}\\x{20000}-\\x{3FFFD}]");
 
-    private final List<TableColumn> columns;
+    private final Function<JsonNode, T> view;
+    private final Function<T, TableRow> row;
 
-    /** A table with these columns. */
-    public TextTable(TableColumn... columns) {
-        this.columns = List.of(columns);
+    /** Creates a table that reads each item through a view, and makes a row of it. Every row has the same headings. */
+    public TextTable(Function<JsonNode, T> view, Function<T, TableRow> row) {
+        this.view = view;
+        this.row = row;
     }
 
-    /** Returns the table's lines, starting with the headings. */
+    /** Returns the heading and a line for each item. */
     public List<String> lines(Iterable<JsonNode> items) {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(columns.stream().map(TableColumn::heading).toList());
+        List<TableRow> rows = new ArrayList<>();
         for (JsonNode item : items) {
-            rows.add(columns.stream().map(c -> c.cell().apply(item)).toList());
+            rows.add(row.apply(view.apply(item)));
         }
-        int[] widths = new int[columns.size()];
+        TableRow first = rows.isEmpty() ? row.apply(view.apply(MissingNode.getInstance())) : rows.getFirst();
+        return aligned(first.headings, rows);
+    }
+
+    static List<String> aligned(List<String> headings, List<TableRow> items) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(headings);
+        for (TableRow item : items) {
+            rows.add(item.cells);
+        }
+        int[] widths = new int[headings.size()];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {
                 widths[i] = Math.max(widths[i], width(row.get(i)));

@@ -2,6 +2,7 @@ package dev.covey.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.cli.api.Api;
 import dev.covey.model.json.Json;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,10 +16,12 @@ final class TextTableTest {
                                 [{"name":"Köln","bytes":1500,"roles":["a","b"]},
                                  {"name":"x\\u001b[31m","bytes":5}]
                                 """));
-        TextTable table = new TextTable(
-                TableColumn.at("NAME", "/name"),
-                TableColumn.bytes("SIZE", "/bytes"),
-                TableColumn.at("ROLES", "/roles"));
+        TextTable<JsonNode> table = new TextTable<>(
+                item -> item,
+                item -> new TableRow()
+                        .text("NAME", item.path("name"))
+                        .bytes("SIZE", item.path("bytes"))
+                        .text("ROLES", item.path("roles")));
         assertThat(String.join("\n", table.lines(items))).isEqualTo("""
                         NAME    SIZE    ROLES
                         Köln    1.5 kB  a,b
@@ -31,7 +34,8 @@ final class TextTableTest {
         var items = Stream.of("🇩🇪", "👩\u200d👩\u200d👧", "東", "e\u0301x", "a\u200cb")
                 .map(name -> (JsonNode) Json.object().put("name", name))
                 .toList();
-        TextTable table = new TextTable(TableColumn.at("NAME", "/name"), new TableColumn("X", _ -> "x"));
+        TextTable<Api.Node> table = new TextTable<>(
+                Api.Node::of, node -> new TableRow().text("NAME", node.name()).text("X", "x"));
 
         assertThat(table.lines(items).stream().skip(1)).allMatch(line -> line.matches("\\S+ {4}x"));
     }

@@ -29,7 +29,9 @@ final class CompiledClasses {
 
     /** Classes that somebody wrote. */
     static Stream<JavaClass> written() {
-        return ALL.stream().filter(type -> !GENERATED.contains(type.getPackageName()));
+        return ALL.stream()
+                .filter(type -> !GENERATED.contains(type.getPackageName())
+                        && !type.getPackageName().equals("dev.covey.cli.api"));
     }
 
     /** Whether {@code packageName} is one of {@code roots} or lies below one. */

@@ -288,7 +288,7 @@ final class ApplyCommandTest {
         String yaml = """
                 - {kind: mail, server: smtp.example.org, user: covey, password: {fromFile: secret},
                    from: covey@example.org, to: [ops@example.org]}
-                - {kind: webhook, url: "https://hooks.example.org/private", secret: {fromFile: key}}
+                - {kind: webhook, name: pager, url: "https://hooks.example.org/private", secret: {fromFile: key}}
                 - {kind: dns-zone, name: lab.example.org, port: 5353}
                 - {kind: balancer, address: lb.example.org}
                 """;
@@ -299,7 +299,10 @@ final class ApplyCommandTest {
         assertThat(withoutWrite(yaml, "--prune").succeeded()).contains("0 deleted, 4 unchanged");
         String exported = cluster.covey("export").succeeded();
         assertThat(exported)
-                .contains("fromEnv: COVEY_WEBHOOK_URL", "fromEnv: COVEY_WEBHOOK_SECRET", "name: lab.example.org")
+                .contains(
+                        "fromEnv: COVEY_WEBHOOK_PAGER_URL",
+                        "fromEnv: COVEY_WEBHOOK_PAGER_SECRET",
+                        "name: lab.example.org")
                 .doesNotContain(SECRET, "c2VjcmV0", "private");
         assertThat(withoutWrite(exported).succeeded()).contains("0 created, 0 updated");
 
@@ -308,7 +311,6 @@ final class ApplyCommandTest {
         JsonNode self = cluster.client().get("/v1/clusters/self").json();
         assertThat(self.path("mail").toString()).contains("dev@example.org", "\"user\":\"covey\"");
         assertThat(self.at("/address/dnsZone/port").asInt()).isEqualTo(5353);
-        assertThat(refused(2, "{kind: webhook, severity: alarm}")).contains("Give 'url' and 'secret'");
         assertThat(refused(4, "{kind: virtual-ip, address: 10.0.0.200}")).contains("addresses cannot be changed");
     }
 

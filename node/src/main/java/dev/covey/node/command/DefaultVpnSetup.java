@@ -1,19 +1,17 @@
 package dev.covey.node.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ShellWords;
 import dev.covey.model.cluster.nodes.NodePorts;
-import dev.covey.model.json.Json;
 import dev.covey.model.net.HostPort;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.preflight.PreflightChecks;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Creates the first route, inbound and user for {@code covey up}. Each step is left out when the thing is there, so
@@ -48,23 +46,29 @@ final class DefaultVpnSetup {
      * site fails, as it does offline, the inbound is left out, because nobody could connect to it.
      */
     void create(NodeFile node, @Nullable String masquerade, int port) {
-        JsonNode routes = list("routes");
+        List<Api.Resource> routes = list("routes");
         if (routes.isEmpty()) {
-            client.post(API + "/routes", Json.object().put("name", ROUTE));
+            client.post(API + "/routes", new Api.CreateRouteRequest().name(ROUTE));
         }
         if (list("inbounds").isEmpty()) {
-            inbound(node, masquerade, port, routes.path(0).path("name").asString(ROUTE));
+            inbound(
+                    node,
+                    masquerade,
+                    port,
+                    routes.isEmpty() ? ROUTE : routes.getFirst().name());
         }
         if (list("users").isEmpty()) {
-            client.post(API + "/users", Json.object().put("name", USER));
+            client.post(API + "/users", new Api.CreateUserRequest().name(USER));
         }
     }
 
     private void inbound(NodeFile node, @Nullable String masquerade, int port, String route) {
-        ObjectNode body = Json.object();
-        body.put("name", "inbound-1").put("node", node.nodeId());
-        body.put("masquerade", masquerade == null ? DEFAULT_SITE : masquerade);
-        body.put("port", port).put("route", route);
+        Api.CreateInboundRequest body = new Api.CreateInboundRequest()
+                .name("inbound-1")
+                .node(node.nodeId())
+                .masquerade(masquerade == null ? DEFAULT_SITE : masquerade)
+                .port(port)
+                .route(route);
         try {
             client.post(API + "/inbounds", body);
         } catch (CliException exception) {
@@ -86,8 +90,8 @@ final class DefaultVpnSetup {
         }
     }
 
-    private JsonNode list(String what) {
-        return client.get(API + "/" + what).json().path("items");
+    private List<Api.Resource> list(String what) {
+        return Api.ResourceList.of(client.get(API + "/" + what)).items();
     }
 
     /** Validates the inbound options before anything is created. */

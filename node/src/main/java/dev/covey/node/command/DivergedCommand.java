@@ -2,8 +2,7 @@ package dev.covey.node.command;
 
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.output.OutputPrinter;
-import dev.covey.cli.output.TableColumn;
-import dev.covey.cli.output.TextTable;
+import dev.covey.cli.output.TableRow;
 import dev.covey.master.cluster.recovery.LostChange;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
@@ -19,6 +18,8 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.node.ArrayNode;
@@ -35,14 +36,6 @@ final class DivergedCommand implements Runnable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration AGAIN = Duration.ofMillis(200);
-
-    private static final TextTable CHANGES = new TextTable(
-            TableColumn.at("REVISION", "/revision"),
-            TableColumn.time("WHEN", "/at"),
-            TableColumn.at("WHAT", "/what"),
-            TableColumn.at("KIND", "/kind"),
-            TableColumn.at("NAME", "/name"),
-            TableColumn.at("BY", "/by"));
 
     @Mixin
     GlobalOptions connection = new GlobalOptions();
@@ -82,7 +75,15 @@ final class DivergedCommand implements Runnable {
         answer.put("survivor", recovery.survivor());
         answer.put("exact", changes.exact());
         ArrayNode items = answer.putArray("items");
+        List<TableRow> rows = new ArrayList<>();
         for (LostChange change : changes.changes()) {
+            rows.add(new TableRow()
+                    .text("REVISION", String.valueOf(change.revision()))
+                    .time("WHEN", change.at().map(Object::toString).orElse(""))
+                    .text("WHAT", change.what())
+                    .text("KIND", change.kind())
+                    .text("NAME", change.name())
+                    .text("BY", change.by()));
             ObjectNode item = items.addObject();
             item.put("revision", change.revision()).put("what", change.what());
             item.put("kind", change.kind()).put("id", change.id()).put("name", change.name());
@@ -99,7 +100,7 @@ final class DivergedCommand implements Runnable {
                                     ? "These changes exist only here"
                                     : "These changes may exist only here, and deletions may" + " be missing"));
         }
-        output.list(answer, CHANGES, "None: the cluster has all of this master's changes.");
+        output.list(answer, rows, "None: the cluster has all of this master's changes.");
         if (!output.isMachineReadable()) {
             output.note("Repeat the changes that you still need. Then run 'covey leave --yes'"
                     + " (--keep-data keeps a copy) and join again.");

@@ -5,8 +5,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.StatusOptions;
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.cli.output.TableColumn;
-import dev.covey.cli.output.TextTable;
+import dev.covey.cli.output.TableRow;
 import dev.covey.model.json.Json;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.doctor.CheckResult;
@@ -52,11 +51,13 @@ final class DoctorCommand implements Runnable {
                     .put("found", result.found())
                     .put("remedy", result.remedy());
         }
-        TextTable table = new TextTable(
-                TableColumn.at("CHECK", "/check"),
-                TableColumn.at("VERDICT", "/verdict"),
-                TableColumn.at("FOUND", "/found"));
-        connection.output().list(answer, table, "Nothing was checked.");
+        List<TableRow> rows = findings.stream()
+                .map(result -> new TableRow()
+                        .text("CHECK", result.check())
+                        .text("VERDICT", result.verdict().word())
+                        .text("FOUND", result.found()))
+                .toList();
+        connection.output().list(answer, rows, "Nothing was checked.");
         if (!connection.output().isMachineReadable()) {
             connection.output().lines(remedies(findings));
         }

@@ -3,6 +3,7 @@ package dev.covey.node.command;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.packages.PackageInstaller;
 import dev.covey.agent.platform.packages.SystemPackages;
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
@@ -53,7 +54,7 @@ class JoinCommand implements Runnable {
     @Option(names = "--dry-run", description = "Run all checks without joining.")
     boolean dryRun;
 
-    @Option(names = "--leave-current", description = "Move this machine's current node data aside first.")
+    @Option(names = "--leave-current", description = "First rename the data directory of this machine's current node.")
     boolean leaveCurrent;
 
     @Option(names = "--service", description = "Run as a background service.")
@@ -154,7 +155,8 @@ class JoinCommand implements Runnable {
             JsonNode nodes = new LocalStatus(Clock.system())
                     .examine(directory.root(), Duration.ofSeconds(20))
                     .nodes();
-            List<NodePurpose> purposes = WorkerChecks.purposes(nodes.path("items"), node.nodeId())
+            List<NodePurpose> purposes = WorkerChecks.purposes(
+                            Api.NodeList.of(nodes).items(), node.nodeId())
                     .orElseThrow(() -> new IOException("No master has said which packages this worker needs."));
             new PackageInstaller(programs, connection.output()::note).install(ProgramSet.forPurposes(purposes));
         } catch (IOException e) {

@@ -32,7 +32,7 @@ final class LeaveCommand implements Runnable {
     @Mixin
     GlobalOptions connection = new GlobalOptions();
 
-    @Option(names = "--keep-data", description = "Move the data directory aside instead of deleting it.")
+    @Option(names = "--keep-data", description = "Rename the data directory instead of deleting it.")
     boolean keepData;
 
     @Option(

@@ -1,7 +1,7 @@
 package dev.covey.node.command;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.command.LinkOptions;
+import dev.covey.cli.command.cluster.LinkOptions;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -54,7 +54,7 @@ final class NodeOptions {
     @Option(
             names = "--public-address",
             paramLabel = "HOST",
-            description = "Public address that users and other nodes connect to. Defaults to the first" + " link.")
+            description = "Public address that users and other nodes connect to. Defaults to the first network link.")
     @Nullable
     String publicAddress;
 
@@ -199,7 +199,7 @@ final class NodeOptions {
         for (NodeLink link : links.links()) {
             if (!node.links().contains(link) && !node.links().contains(translated(link, ownLink()))) {
                 refusals.add(
-                        "--link%1$d %2$s differs from the node's original link. Omit the option: other nodes depend on these links. To change them, run 'covey node readdress' on a master."
+                        "--link%1$d %2$s differs from the node's original network link. Omit the option: other nodes depend on it. To change it, run 'covey node readdress' on a master."
                                 .formatted(link.number(), link.address()));
             }
         }

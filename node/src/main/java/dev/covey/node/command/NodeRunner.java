@@ -191,8 +191,8 @@ final class NodeRunner {
             throw new ProblemException(new Problem.Conflict(
                     "already_in_cluster",
                     "%s already holds node '%s'".formatted(directory.root(), node.name())
-                            + " of cluster '%s'. Use --leave-current to put".formatted(node.clusterName())
-                            + " it aside and join another."));
+                            + " of cluster '%s'. Use --leave-current to rename".formatted(node.clusterName())
+                            + " its data directory and join another."));
         });
     }
 }

@@ -1,8 +1,9 @@
 package dev.covey.node.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.command.ReaddressCommand;
+import dev.covey.cli.command.cluster.ReaddressCommand;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeLink;
@@ -82,11 +83,12 @@ final class OfflineReaddressCommand extends ReaddressCommand {
     }
 
     private static List<KnownNode> fromApi(DataDirectory directory) {
-        return NodeRunner.client(directory)
-                .list("/v1/clusters/self/nodes")
-                .path("items")
-                .valueStream()
-                .map(item -> Json.read(item, KnownNode.class))
+        return Api.NodeList.of(NodeRunner.client(directory).list("/v1/clusters/self/nodes")).items().stream()
+                .map(item -> new KnownNode(
+                        item.id(),
+                        item.name(),
+                        Set.copyOf(List.of(Json.read(item.rolesJson(), NodeRole[].class))),
+                        List.of(Json.read(item.linksJson(), NodeLink[].class))))
                 .toList();
     }
 

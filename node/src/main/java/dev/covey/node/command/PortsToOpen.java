@@ -1,11 +1,11 @@
 package dev.covey.node.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.model.vpn.PanelUrl;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /** The ports that a firewall in front of a node must let through. */
 record PortsToOpen(SortedSet<Integer> tcp, SortedSet<Integer> udp) {
@@ -15,7 +15,7 @@ record PortsToOpen(SortedSet<Integer> tcp, SortedSet<Integer> udp) {
      *
      * @param own the TCP ports of the node itself; 0 stands for none
      */
-    static PortsToOpen of(String node, List<Integer> own, JsonNode inbounds, JsonNode panels) {
+    static PortsToOpen of(String node, List<Integer> own, List<Api.Inbound> inbounds, List<Api.Panel> panels) {
         PortsToOpen ports = new PortsToOpen(new TreeSet<>(own), new TreeSet<>());
         ports.tcp.remove(0);
         inbounds.forEach(inbound -> ports.addInbound(node, inbound));
@@ -23,22 +23,22 @@ record PortsToOpen(SortedSet<Integer> tcp, SortedSet<Integer> udp) {
         return ports;
     }
 
-    private void addInbound(String node, JsonNode inbound) {
-        if (inbound.path("nodeName").asString("").equals(node)) {
-            tcp.add(inbound.path("port").asInt());
-            if (inbound.path("protocol").asString("").equals("shadowsocks")) {
-                udp.add(inbound.path("port").asInt());
+    private void addInbound(String node, Api.Inbound inbound) {
+        if (inbound.nodeName().equals(node)) {
+            tcp.add((int) inbound.port());
+            if (inbound.protocol().equals("shadowsocks")) {
+                udp.add((int) inbound.port());
             }
         }
-        int hop = texts(inbound.path("hopNames")).indexOf(node);
+        int hop = inbound.hopNames().indexOf(node);
         if (hop >= 0) {
-            tcp.add(inbound.path("hopPorts").path(hop).asInt());
+            tcp.add(inbound.hopPortsJson().path(hop).asInt());
         }
     }
 
-    private void addOldLinks(String node, JsonNode panel) {
-        if (panel.path("enabled").asBoolean(false) && texts(panel.path("nodes")).contains(node)) {
-            texts(panel.path("urls")).stream()
+    private void addOldLinks(String node, Api.Panel panel) {
+        if (panel.enabled() && panel.nodes().contains(node)) {
+            panel.urls().stream()
                     .map(PanelUrl::parse)
                     .filter(url -> !url.isLoopback())
                     .forEach(url -> tcp.add(url.port()));
@@ -48,10 +48,6 @@ record PortsToOpen(SortedSet<Integer> tcp, SortedSet<Integer> udp) {
     /** Returns text such as {@code 443, 8388 (TCP); 8388 (UDP)}. */
     String text() {
         return joined(tcp) + " (TCP)" + (udp.isEmpty() ? "" : "; " + joined(udp) + " (UDP)");
-    }
-
-    private static List<String> texts(JsonNode array) {
-        return array.valueStream().map(JsonNode::asString).toList();
     }
 
     private static String joined(SortedSet<Integer> ports) {

@@ -2,9 +2,9 @@ package dev.covey.node.command;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.command.BucketOptions;
 import dev.covey.cli.command.GlobalOptions;
-import dev.covey.cli.command.PassphraseOption;
+import dev.covey.cli.command.cluster.backups.BucketOptions;
+import dev.covey.cli.command.cluster.backups.PassphraseOption;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.backups.S3Credentials;

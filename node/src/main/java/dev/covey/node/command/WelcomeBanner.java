@@ -1,5 +1,6 @@
 package dev.covey.node.command;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.output.OutputPrinter;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Prints the console address, client links and join command after {@code covey up} starts a cluster. */
@@ -39,9 +39,9 @@ final class WelcomeBanner {
         facts.put("cluster", node.clusterName()).put("node", node.name());
         lines("", "Cluster '%s' runs on '%s'.".formatted(node.clusterName(), node.name()));
         // The node's file keeps the addresses that it was created with.
-        JsonNode own = client.get(API + "/nodes/" + node.nodeId()).json();
-        row("console", "Console", console(node, own.path("publicAddress").asString()));
-        NodeLink link = Json.read(own.at("/links/0"), NodeLink.class);
+        Api.Node own = Api.Node.of(client.get(API + "/nodes/" + node.nodeId()));
+        row("console", "Console", console(node, own.publicAddress()));
+        NodeLink link = Json.read(own.linksJson().path(0), NodeLink.class);
         link.local().ifPresent(host -> row("privateConsole", "  (private)", console(node, host)));
         link.ipv6().ifPresent(host -> row("ipv6Console", "  (IPv6)", console(node, host)));
         if (!password.isEmpty()) {
@@ -52,24 +52,24 @@ final class WelcomeBanner {
         }
         firstUser(node);
         joinCommand();
-        ports(own.path("name").asString(), node.ports());
+        ports(own.name(), node.ports());
         if (output.isMachineReadable()) {
             output.document(facts);
         }
     }
 
     /** A user has links once a worker serves an inbound; that takes a moment after the start. */
-    private JsonNode links(String user) {
+    private Api.CheckedLinks links(String user) {
         String path = API + "/users/" + ApiClient.encodeSegment(user) + "/link";
-        JsonNode links = client.get(path).json();
-        for (int i = 0; i < LINK_TRIES && links.path("links").isEmpty() && mayBecomeActive(); i++) {
+        Api.CheckedLinks links = Api.CheckedLinks.of(client.get(path));
+        for (int i = 0; i < LINK_TRIES && links.links().isEmpty() && mayBecomeActive(); i++) {
             TaskRunner.pause(Duration.ofMillis(200));
-            links = client.get(path).json();
+            links = Api.CheckedLinks.of(client.get(path));
         }
-        if (links.path("links").isEmpty() && firstInbounds().findAny().isPresent()) {
+        if (links.links().isEmpty() && firstInbounds().findAny().isPresent()) {
             output.note("No worker serves an inbound yet; see 'covey inbound list'.");
             firstInbounds()
-                    .map(inbound -> inbound.at("/status/why").asString(""))
+                    .map(inbound -> inbound.status().why())
                     .filter(why -> !why.isEmpty())
                     .findFirst()
                     .ifPresent(output::note);
@@ -79,36 +79,36 @@ final class WelcomeBanner {
 
     /** Waiting does not bring a masquerade site back. */
     private boolean mayBecomeActive() {
-        return firstInbounds()
-                .anyMatch(inbound -> !inbound.at("/status/reason").asString("").equals("masqueradeDown"));
+        return firstInbounds().anyMatch(inbound -> !inbound.status().reason().equals("masqueradeDown"));
     }
 
-    private Stream<JsonNode> firstInbounds() {
-        return client.get(API + "/inbounds?limit=10").json().path("items").valueStream();
+    private Stream<Api.Inbound> firstInbounds() {
+        return Api.InboundList.of(client.get(API + "/inbounds?limit=10")).items().stream();
     }
 
     private void firstUser(NodeFile node) {
-        // Any other user is somebody's account, whose links must not be printed unasked.
+        // Any other user is somebody's account, whose subscription URL must not be printed unasked.
         String name = DefaultVpnSetup.USER;
-        if (!client.list(API + "/users?q=" + name).findValuesAsString("name").contains(name)) {
+        if (Api.UserList.of(client.list(API + "/users?q=" + name)).items().stream()
+                .noneMatch(user -> user.name().equals(name))) {
             return;
         }
-        JsonNode links = links(name);
-        String link = links.at("/links/0/link").asString("");
-        String subscription = links.path("subscriptionUrl").asString("");
+        Api.CheckedLinks links = links(name);
+        String link = links.links().isEmpty() ? "" : links.links().getFirst().link();
+        String subscription = links.subscriptionUrl();
         boolean trusted = trusted(node);
         if (trusted) {
             row("subscriptionUrl", "Subscription", subscription);
             lines(TerminalQrCode.lines(subscription));
         } else if (!link.isEmpty()) {
-            row("link", "Client link", link);
+            row("link", "Share link", link);
             lines(TerminalQrCode.lines(link));
             lines(INDENT + why(node));
         }
         if (!trusted) {
             row("subscriptionUrl", "Subscription", subscription);
         } else if (!link.isEmpty()) {
-            row("link", "Client link", link);
+            row("link", "Share link", link);
         }
     }
 
@@ -124,16 +124,15 @@ final class WelcomeBanner {
         String why = node.certificate()
                 .map(file -> "they do not trust the certificate " + file)
                 .orElse("its certificate is the cluster's own; set --tls-cert and --tls-key" + " to fix this");
-        return "Apps accept this link, but not the subscription below: " + why + ".";
+        return "Apps accept this share link, but not the subscription URL below: " + why + ".";
     }
 
     private void joinCommand() {
         try {
-            JsonNode made = client.post(
-                            API + "/join-strings",
-                            Json.object().put("role", "worker").put("ttlSeconds", 3600))
-                    .json();
-            row("joinCommand", "Add a server", made.path("command").asString(""));
+            Api.JoinStringWithSecret made = Api.JoinStringWithSecret.of(client.post(
+                    API + "/join-strings",
+                    new Api.CreateJoinStringRequest().role("worker").ttlSeconds(3600)));
+            row("joinCommand", "Add a server", made.command());
             lines(INDENT + "(on the new server, as root, within an hour; more: covey join-info)");
         } catch (CliException exception) {
             row("joinCommand", "Add a server", "covey join-info");
@@ -141,12 +140,12 @@ final class WelcomeBanner {
     }
 
     private void ports(String name, NodePorts own) {
-        int subscriptions = client.get(API).json().path("subscriptionPort").asInt(0);
+        int subscriptions = (int) Api.Cluster.of(client.get(API)).subscriptionPort();
         PortsToOpen open = PortsToOpen.of(
                 name,
                 List.of(own.https(), own.agents(), own.raft(), subscriptions),
-                client.list(API + "/inbounds").path("items"),
-                client.list(API + "/panels").path("items"));
+                Api.InboundList.of(client.list(API + "/inbounds")).items(),
+                Api.PanelList.of(client.list(API + "/panels")).items());
         open.tcp().forEach(facts.putArray("ports")::add);
         open.udp().forEach(port -> facts.withArray("udpPorts").add(port));
         lines("  %-14s %s".formatted("Ports to open", open.text()));

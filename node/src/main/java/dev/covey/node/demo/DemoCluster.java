@@ -1,10 +1,10 @@
 package dev.covey.node.demo;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.model.disk.DurableFiles;
-import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,9 +57,10 @@ final class DemoCluster {
     }
 
     private void join(List<DemoServer> servers, String role) throws IOException {
-        JsonNode made = post("join-strings", Map.of("role", role, "uses", servers.size()));
+        var made = Api.JoinStringWithSecret.of(post(
+                "join-strings", new Api.CreateJoinStringRequest().role(role).uses(servers.size())));
         for (DemoServer server : servers) {
-            boot(server, List.of("join", "-"), made.path("joinString").asString());
+            boot(server, List.of("join", "-"), made.joinString());
         }
     }
 
@@ -89,9 +90,9 @@ final class DemoCluster {
     /** Returns whether all nodes are ready, and three of them vote. */
     boolean isComplete() {
         return servers().filter(this::isReady).count() == servers().count()
-                && nodes().allMatch(node -> node.at("/status/state").asString().equals("Ready"))
-                && get("masters").at("/quorum/reached").asInt(0) == masters.size()
-                && get("masters").at("/quorum/voters").asInt(0) == masters.size();
+                && nodes().allMatch(node -> node.status().state().equals("Ready"))
+                && Api.Masters.of(get("masters")).quorum().reached() == masters.size()
+                && Api.Masters.of(get("masters")).quorum().voters() == masters.size();
     }
 
     /** Returns the servers that began as workers. */
@@ -103,18 +104,18 @@ final class DemoCluster {
         return Stream.concat(masters.stream(), workers.stream());
     }
 
-    Stream<JsonNode> nodes() {
-        return get("nodes").path("items").valueStream();
+    Stream<Api.Node> nodes() {
+        return Api.NodeList.of(get("nodes")).items().stream();
     }
 
-    DemoServer server(JsonNode node) {
-        String address = node.at("/links/0/address").asString();
-        int port = node.at("/ports/https").asInt();
+    DemoServer server(Api.Node node) {
+        String address = Api.Node.Link.of(node.linksJson().path(0)).address();
+        long port = node.ports().https();
         return servers()
                 .filter(server ->
                         server.address().equals(address) && server.ports().https() == port)
                 .findFirst()
-                .orElseThrow(() -> DemoMachine.failed("The demo did not start node " + node.path("name") + "."));
+                .orElseThrow(() -> DemoMachine.failed("The demo did not start node " + node.nameJson() + "."));
     }
 
     /** Returns the active master; fails while there is none. */
@@ -142,8 +143,8 @@ final class DemoCluster {
     }
 
     /** Repeats the request while its answer says that nothing was done, as during an election. */
-    JsonNode post(String path, Map<String, ?> body) {
-        return progress.retry(() -> api().post(API + path, Json.tree(body)).json());
+    JsonNode post(String path, Object body) {
+        return progress.retry(() -> api().post(API + path, body).json());
     }
 
     /** Returns a data directory through which the command line reaches the active master. */

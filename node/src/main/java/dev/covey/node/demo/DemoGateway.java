@@ -1,5 +1,6 @@
 package dev.covey.node.demo;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.model.json.Json;
 import dev.covey.pki.tls.ServerNames;
@@ -78,7 +79,8 @@ final class DemoGateway {
 
     /** Opens a session as the login page does, and returns an answer that hands it to the browser. */
     private String logIn() throws IOException {
-        String body = Json.text(Json.object().put("name", "admin").put("password", password));
+        String body = Json.text(
+                new Api.CreateSessionRequest().name("admin").password(password).json());
         String request = "POST /v1/session HTTP/1.0\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
                 .formatted(body.length(), body);
         try (Socket master = connectToMaster()) {

@@ -1,6 +1,7 @@
 package dev.covey.node.demo;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
@@ -9,11 +10,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /** The demo's website: an elastic cluster of containers, and its visitors. Any thread may {@link #connect}. */
 final class DemoSite {
@@ -57,7 +56,9 @@ final class DemoSite {
             machine.run("image", version);
             cluster.covey("image import %1$s %1$s.tar".formatted(version), "image " + version + " is imported");
         }
-        cluster.post("flavors", Map.of("name", "small", "cpuMillis", 250, "memoryBytes", 64 << 20));
+        cluster.post(
+                "flavors",
+                new Api.CreateFlavorRequest().name("small").cpuMillis(250).memoryBytes(64 << 20));
         String create = "cluster create " + NAME + " --image " + VERSIONS.getFirst() + " --flavor small"
                 + " --min 2 --max " + MAX_SIZE + " --scale-by requests:10"
                 + " --port " + PORT + " --instance-port 80 --health-path /"
@@ -84,10 +85,9 @@ final class DemoSite {
     /** Looks up the load balancers that are in service, as DNS would, and returns their number. */
     private int resolve() {
         try {
-            balancers = status().path("balancers")
-                    .valueStream()
-                    .filter(balancer -> balancer.path("serves").asBoolean(false))
-                    .map(balancer -> balancer.path("address").asString())
+            balancers = status().balancers().stream()
+                    .filter(balancer -> balancer.serves())
+                    .map(balancer -> balancer.address())
                     .toList();
         } catch (CliException e) {
             // Without an active master, the last addresses hold.
@@ -139,23 +139,21 @@ final class DemoSite {
 
     /** Returns the number of containers that Covey wants. */
     int size() {
-        return status().path("size").asInt(0);
+        return (int) status().size();
     }
 
     /** Returns whether all wanted containers are healthy, and none of them counts on this node. */
     boolean isHealthyWithout(String node) {
-        JsonNode status = status();
-        return status.path("instances")
-                        .valueStream()
-                        .filter(instance -> instance.path("healthy").asBoolean(false))
-                        .filter(instance ->
-                                !instance.path("nodeName").asString("").equals(node))
+        Api.Elastic status = status();
+        return status.instances().stream()
+                        .filter(instance -> instance.healthy())
+                        .filter(instance -> !instance.nodeName().equals(node))
                         .count()
-                >= status.path("size").asInt(1);
+                >= status.sizeJson().asInt(1);
     }
 
-    private JsonNode status() {
+    private Api.Elastic status() {
         var api = cluster.api();
-        return api.get(api.cluster(NAME)).json().path("elastic");
+        return Api.Cluster.of(api.get(api.cluster(NAME))).elastic();
     }
 }

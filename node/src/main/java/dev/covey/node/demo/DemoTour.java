@@ -1,5 +1,6 @@
 package dev.covey.node.demo;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.ProblemException;
@@ -11,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The steps that the demo offers. Each ends with a complete cluster, so they work in any order and repeatedly.
@@ -102,7 +102,7 @@ record DemoTour(
         cluster.kill(master);
         progress.report(master.name() + " and its database are killed with SIGKILL");
         progress.until("another master accepts a change", () -> {
-            var change = Json.object().put("note", "Changed after " + master.name() + " was killed.");
+            var change = new Api.UpdateUserRequest().note("Changed after " + master.name() + " was killed.");
             return cluster.api().patch(DemoCluster.API + "users/anna", change).status() == 200;
         });
         progress.report(progress.retry(cluster::active).name() + " is active and has accepted a change");
@@ -110,17 +110,17 @@ record DemoTour(
     }
 
     private void cutPower() throws IOException {
-        JsonNode node = worker(Comparator.<JsonNode>comparingInt(
-                        each -> each.at("/live/instances").size())
-                .thenComparingInt(each -> each.at("/live/online").asInt(0)));
+        Api.Node node = worker(Comparator.<Api.Node>comparingInt(
+                        each -> each.live().instances().size())
+                .thenComparingLong(each -> each.live().online()));
         DemoServer worker = cluster.server(node);
         machine.powerOff(worker);
         progress.report(worker.name() + (machine.isIsolated() ? " has lost power" : " and its Xray are killed"));
         progress.await(
                 "the master has declared it lost",
-                () -> cluster.get("nodes/" + node.path("id").asString())
-                        .at("/status/state")
-                        .asString()
+                () -> Api.Node.of(cluster.get("nodes/" + node.id()))
+                        .status()
+                        .state()
                         .equals("Lost"));
         awaitService();
         progress.report("its users have refreshed their subscriptions and use other workers");
@@ -130,9 +130,9 @@ record DemoTour(
     }
 
     /** Returns the greatest of the nodes that are only workers. */
-    private JsonNode worker(Comparator<JsonNode> order) {
+    private Api.Node worker(Comparator<Api.Node> order) {
         return progress.retry(cluster::nodes)
-                .filter(node -> node.path("roles").toString().equals("[\"worker\"]"))
+                .filter(node -> node.roles().equals(List.of("worker")))
                 .max(order)
                 .orElseThrow(() -> DemoMachine.failed("The cluster has no node that is only a worker."));
     }
@@ -171,16 +171,16 @@ record DemoTour(
     private void swapMaster() {
         DemoServer master = progress.retry(cluster::active);
         // A worker of the same zone keeps the masters in three.
-        DemoServer worker = cluster.server(
-                worker(Comparator.comparing(node -> node.path("zone").asString().equals(master.zone()))));
+        DemoServer worker =
+                cluster.server(worker(Comparator.comparing(node -> node.zone().equals(master.zone()))));
         progress.report("covey master swap " + worker.name());
         String operation = "operations/"
-                + cluster.post("nodes/" + worker.name() + ":makeMaster", Map.of())
-                        .path("id")
-                        .asString();
+                + Api.Operation.of(cluster.post("nodes/" + worker.name() + ":makeMaster", Map.of()))
+                        .id();
         progress.until("the swap asks for its code", () -> state(operation).equals("AwaitingCode"));
-        JsonNode code = progress.retry(() -> cluster.get(operation + "/code")).path("code");
-        cluster.post(operation + ":confirm", Map.of("code", code));
+        String code = Api.OperationCode.of(progress.retry(() -> cluster.get(operation + "/code")))
+                .code();
+        cluster.post(operation + ":confirm", new Api.ConfirmOperationRequest().code(code));
         progress.report("the swap is confirmed with its code");
         progress.await(
                 worker.name() + " is the active master", () -> cluster.active().equals(worker));
@@ -190,10 +190,10 @@ record DemoTour(
     }
 
     private String state(String operation) {
-        JsonNode status = cluster.get(operation).path("status");
-        if (status.path("state").asString().equals("Failed")) {
+        Api.Operation.Status status = Api.Operation.of(cluster.get(operation)).status();
+        if (status.state().equals("Failed")) {
             throw DemoMachine.failed("The swap failed. 'covey operations' says why.");
         }
-        return status.path("state").asString();
+        return status.state();
     }
 }

@@ -1,14 +1,11 @@
 package dev.covey.node.doctor;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.command.StatusReport;
 import dev.covey.model.json.EnumNames;
-import dev.covey.model.json.Json;
 import dev.covey.node.directory.NodeFile;
 import java.util.ArrayList;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The health of the cluster, derived from one {@link ClusterObservation}. All status commands print from it, so they
@@ -33,108 +30,109 @@ final class ClusterDiagnosis {
     }
 
     StatusReport report() {
-        ObjectNode status = seen.answered() ? (ObjectNode) seen.best().deepCopy() : fromDisk();
-        ObjectNode masters = status.withObjectProperty("masters");
-        if (seen.hasQuorum() && !status.path("active").asBoolean(false)) {
-            masters.withObjectProperty("quorum").put("certain", true).put("summary", quorum.summary());
+        Api.Status status = seen.answered() ? Api.Status.of(seen.best().json().deepCopy()) : fromDisk();
+        Api.Masters masters = status.editMasters();
+        if (seen.hasQuorum() && !status.active()) {
+            addVerdict(masters, true);
         }
         if (!seen.hasQuorum()) {
             correctMasters(masters);
-            correctCluster(status.withObjectProperty("cluster").putObject("status"));
-            status.at("/nodes/items").forEach(node -> forgetState((ObjectNode) node));
+            status.editCluster().status(clusterStatus());
+            status.nodes().items().forEach(ClusterDiagnosis::forgetState);
         }
         List<String> problems = findings().stream()
                 .filter(result -> result.verdict() != CheckResult.Verdict.OK)
                 .map(CheckResult::line)
                 .toList();
-        return new StatusReport(status.path("cluster"), masters, status.path("nodes"), problems, seen.answered());
+        return new StatusReport(status.clusterJson(), masters.json(), status.nodesJson(), problems, seen.answered());
     }
 
     /** Without an answer, a node knows itself and the addresses of the masters. */
-    private ObjectNode fromDisk() {
+    private Api.Status fromDisk() {
         NodeFile file = seen.self().file();
-        ObjectNode status = Json.object();
-        status.putObject("cluster").put("id", file.clusterId()).put("name", file.clusterName());
-        ArrayNode masters = status.putObject("masters").putArray("items");
-        ArrayNode nodes = status.putObject("nodes").putArray("items");
-        ArrayNode roles = nodes.addObject()
-                .put("id", file.nodeId())
-                .put("name", file.name())
-                .put("publicAddress", file.publicAddress())
-                .putArray("roles");
-        file.roles().stream().sorted().forEach(role -> roles.add(EnumNames.of(role)));
+        List<Api.Masters.Item> masters = new ArrayList<>();
+        List<Api.Node> nodes = new ArrayList<>();
+        nodes.add(new Api.Node()
+                .id(file.nodeId())
+                .name(file.name())
+                .publicAddress(file.publicAddress())
+                .roles(file.roles().stream().sorted().map(EnumNames::of).toList()));
         for (String id : seen.replies().keySet()) {
-            masters.addObject().put("node", id).put("name", seen.name(id));
+            masters.add(new Api.Masters.Item().node(id).name(seen.name(id)));
             if (!id.equals(file.nodeId())) {
-                nodes.addObject()
-                        .put("id", id)
-                        .put("name", seen.name(id))
-                        .put("publicAddress", seen.host(id))
-                        .putArray("roles")
-                        .add("master");
+                nodes.add(new Api.Node()
+                        .id(id)
+                        .name(seen.name(id))
+                        .publicAddress(seen.host(id))
+                        .roles(List.of("master")));
             }
         }
-        return status;
+        return new Api.Status()
+                .cluster(new Api.Cluster().id(file.clusterId()).name(file.clusterName()))
+                .masters(new Api.Masters().items(masters))
+                .nodes(new Api.Status.Nodes().items(nodes));
+    }
+
+    private void addVerdict(Api.Masters masters, boolean certain) {
+        masters.editQuorum().object().put(StatusReport.CERTAIN, certain).put(StatusReport.SUMMARY, quorum.summary());
     }
 
     /** Fills in reachability from the probes, because the database has no answer without quorum. */
-    private void correctMasters(ObjectNode masters) {
+    private void correctMasters(Api.Masters masters) {
         boolean present = quorum.state() == QuorumVerdict.State.PRESENT;
         if (present) {
-            masters.put("leader", seen.self().session().orElse(""));
+            masters.leader(seen.self().session().orElse(""));
         }
-        ObjectNode votes = masters.withObjectProperty("quorum");
-        votes.put("ok", present)
-                .put("certain", quorum.state() != QuorumVerdict.State.UNKNOWN)
-                .put("summary", quorum.summary());
+        Api.Masters.Quorum votes = masters.editQuorum().ok(present);
+        addVerdict(masters, quorum.state() != QuorumVerdict.State.UNKNOWN);
         if (seen.answered()) {
-            votes.put("reached", QuorumVerdict.reached(seen)).put("mayLose", 0);
+            votes.reached(QuorumVerdict.reached(seen)).mayLose(0);
         }
-        for (JsonNode member : masters.path("items")) {
-            ((ObjectNode) member)
-                    .put("state", state(member, masters.path("leader").asString("")))
-                    .putNull("lagEntries")
-                    .putNull("lastContactMillis");
+        for (Api.Masters.Item member : masters.items()) {
+            member.state(state(member, masters.leader()))
+                    .object()
+                    .putNull(Api.Masters.Item.LAG_ENTRIES)
+                    .putNull(Api.Masters.Item.LAST_CONTACT_MILLIS);
         }
     }
 
-    private String state(JsonNode member, String leader) {
-        String id = member.path("node").asString("");
-        boolean witness = member.path("witness").asBoolean(false);
+    private String state(Api.Masters.Item member, String leader) {
+        String id = member.node();
+        boolean witness = member.witness();
         if (id.equals(leader) && !witness) {
             return "active";
         }
         if (!seen.runs(id)) {
             return "unreachable";
         }
-        if (!member.has("voter")) {
+        if (!member.hasVoter()) {
             return "unknown";
         }
-        if (member.path("voter").asBoolean(false)) {
+        if (member.voter()) {
             return witness ? "witness" : "standby";
         }
-        return member.path("observer").asBoolean(false) ? "observer" : "learner";
+        return member.observer() ? "observer" : "learner";
     }
 
-    private void correctCluster(ObjectNode status) {
+    private Api.Cluster.Status clusterStatus() {
+        Api.Cluster.Status status = new Api.Cluster.Status();
         boolean absent = quorum.state() == QuorumVerdict.State.ABSENT;
-        status.put("state", absent ? "Unavailable" : "Unknown");
-        status.put(
-                "why",
+        status.state(absent ? "Unavailable" : "Unknown");
+        status.why(
                 absent
                         ? "Nothing can be changed without quorum. Workers that run keep serving users."
                                 + " Configuration files are read-only."
                         : "No master with quorum answers this machine. Configuration files are" + " read-only here.");
-        status.putArray("warnings");
+        return status.warnings(List.of());
     }
 
     /** Nobody updates the stored state of a node without quorum. */
-    private static void forgetState(ObjectNode node) {
-        node.remove(List.of("slow", "degraded"));
-        ObjectNode status = node.putNull("live").withObjectProperty("status");
-        if (status.has("state")) {
-            status.set("lastKnown", status.path("state"));
+    private static void forgetState(Api.Node node) {
+        node.object().remove(List.of(Api.Node.SLOW, Api.Node.DEGRADED)).putNull(Api.Node.LIVE);
+        Api.Node.Status status = node.editStatus();
+        if (status.hasState()) {
+            status.object().put(StatusReport.LAST_KNOWN, status.state());
         }
-        status.put("state", "Unknown");
+        status.state("Unknown");
     }
 }

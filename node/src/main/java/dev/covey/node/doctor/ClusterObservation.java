@@ -1,13 +1,12 @@
 package dev.covey.node.doctor;
 
+import dev.covey.cli.api.Api;
 import dev.covey.master.cluster.membership.connectivity.PortProbe;
-import dev.covey.model.json.Json;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The replies and port probes that a status command has collected.
@@ -22,21 +21,19 @@ record ClusterObservation(
         Map<String, List<PortProbe>> probes,
         Map<String, PathFault> paths) {
 
-    Stream<JsonNode> answers() {
+    Stream<Api.Status> answers() {
         return replies.values().stream()
                 .flatMap(reply ->
                         reply instanceof MasterReply.Answered answered ? Stream.of(answered.status()) : Stream.empty());
     }
 
     /** The active master's answer, or else one with quorum, or else the newest, or else none. */
-    JsonNode best() {
+    Api.Status best() {
         return answers()
-                .max(Comparator.comparing(
-                                (JsonNode answer) -> answer.path("active").asBoolean(false))
+                .max(Comparator.comparing((Api.Status answer) -> answer.active())
                         .thenComparing(ClusterObservation::hasQuorum)
-                        .thenComparingLong(
-                                answer -> answer.at("/masters/revision").asLong(0)))
-                .orElseGet(Json::object);
+                        .thenComparingLong(answer -> answer.masters().revision()))
+                .orElseGet(Api.Status::new);
     }
 
     boolean answered() {
@@ -47,31 +44,29 @@ record ClusterObservation(
         return hasQuorum(best());
     }
 
-    private static boolean hasQuorum(JsonNode answer) {
-        return answer.at("/masters/quorum/ok").asBoolean(false);
+    private static boolean hasQuorum(Api.Status answer) {
+        return answer.masters().quorum().ok();
     }
 
     /** A node as the best answer shows it; an empty object if it does not. */
-    JsonNode node(String id) {
-        return find("/nodes/items", "id", id);
+    Api.Node node(String id) {
+        return best().nodes().items().stream()
+                .filter(node -> node.id().equals(id))
+                .findFirst()
+                .orElseGet(Api.Node::new);
     }
 
     /** The same for a member of the quorum. */
-    JsonNode member(String id) {
-        return find("/masters/items", "node", id);
-    }
-
-    private JsonNode find(String list, String key, String id) {
-        return best().at(list)
-                .valueStream()
-                .filter(item -> item.path(key).asString("").equals(id))
+    Api.Masters.Item member(String id) {
+        return best().masters().items().stream()
+                .filter(member -> member.node().equals(id))
                 .findFirst()
-                .orElseGet(Json::object);
+                .orElseGet(Api.Masters.Item::new);
     }
 
     /** A node's name, or its address if no master has told the name. */
     String name(String id) {
-        return node(id).path("name").asString(id.equals(self.id()) ? self.file().name() : host(id));
+        return node(id).nameJson().asString(id.equals(self.id()) ? self.file().name() : host(id));
     }
 
     String host(String id) {
@@ -79,10 +74,9 @@ record ClusterObservation(
     }
 
     List<String> voters() {
-        return best().at("/masters/items")
-                .valueStream()
-                .filter(member -> member.path("voter").asBoolean(false))
-                .map(member -> member.path("node").asString(""))
+        return best().masters().items().stream()
+                .filter(member -> member.voter())
+                .map(member -> member.node())
                 .toList();
     }
 
@@ -138,19 +132,14 @@ record ClusterObservation(
 
     /** Whether a majority of the voters knows a leader, confirmed or not. */
     boolean mostKnowALeader() {
-        return answers()
-                        .filter(answer ->
-                                !answer.path("knownLeader").asString("").isEmpty())
-                        .count()
-                > voters().size() / 2;
+        return answers().filter(answer -> !answer.knownLeader().isEmpty()).count() > voters().size() / 2;
     }
 
     /** Whether something that runs has not answered yet, so that waiting longer may tell more. */
     boolean isInconclusive() {
         boolean awaited = replies.entrySet().stream()
                 .filter(reply -> reply.getValue() instanceof MasterReply.TimedOut)
-                .anyMatch(reply ->
-                        !member(reply.getKey()).path("state").asString("").equals("unreachable"));
+                .anyMatch(reply -> !member(reply.getKey()).state().equals("unreachable"));
         boolean missed = replies.entrySet().stream()
                 .anyMatch(reply ->
                         reply.getValue() instanceof MasterReply.Unreachable && hasOnlyOpenPorts(reply.getKey()));

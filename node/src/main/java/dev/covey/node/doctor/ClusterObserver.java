@@ -160,7 +160,7 @@ final class ClusterObserver {
                 probes.put(
                         reply.getKey(),
                         answered.status()
-                                .path("probes")
+                                .probesJson()
                                 .valueStream()
                                 .map(PortProbe::fromJson)
                                 .toList());

@@ -4,6 +4,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.cli.api.Api;
 import dev.covey.model.Epoch;
 import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.model.cluster.nodes.NodePurpose;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Runs the checks of {@code covey doctor}: the status diagnosis plus checks of the clock, the certificate and what a
@@ -69,7 +69,7 @@ public final class DoctorChecks {
                 .findLoss(ClusterObserver.observe(directory, node.get(), clock, timeout));
         List<CheckResult> findings = new ArrayList<>(new ClusterDiagnosis(seen).findings());
         if (seen.hasQuorum()) {
-            findings.addAll(cluster(seen.best().at("/cluster/status")));
+            findings.addAll(cluster(seen.best().cluster().status()));
         }
         if (node.get().master()) {
             leftOutside(seen).ifPresent(findings::add);
@@ -87,7 +87,8 @@ public final class DoctorChecks {
 
     /** Without a master's answer the purposes are unknown, and only a worker that has had containers tries them. */
     private List<CheckResult> worker(NodeFile node, ClusterObservation seen, boolean trial) {
-        Optional<List<NodePurpose>> purposes = WorkerChecks.purposes(seen.best().at("/nodes/items"), node.nodeId());
+        Optional<List<NodePurpose>> purposes =
+                WorkerChecks.purposes(seen.best().nodes().items(), node.nodeId());
         List<CheckResult> findings =
                 new ArrayList<>(new WorkerChecks(node, HostPrograms.system(), clock).findings(purposes));
         boolean forInstances = purposes.map(known -> known.contains(NodePurpose.INSTANCES))
@@ -127,17 +128,15 @@ public final class DoctorChecks {
                                         + " --yes' and join again."));
     }
 
-    private static List<CheckResult> cluster(JsonNode status) {
-        String state = status.path("state").asString("");
+    private static List<CheckResult> cluster(Api.Cluster.Status status) {
+        String state = status.state();
         String remedy = "See 'covey nodes', and 'covey events' on a master.";
         List<CheckResult> findings = new ArrayList<>();
         findings.add(
                 state.equals("Active")
                         ? CheckResult.ok("cluster", state)
-                        : CheckResult.warn(
-                                "cluster", state + ": " + status.path("why").asString(""), remedy));
-        status.path("warnings")
-                .forEach(warning -> findings.add(CheckResult.warn("cluster", warning.asString(""), remedy)));
+                        : CheckResult.warn("cluster", state + ": " + status.why(), remedy));
+        status.warnings().forEach(warning -> findings.add(CheckResult.warn("cluster", warning, remedy)));
         return findings;
     }
 
@@ -183,16 +182,14 @@ public final class DoctorChecks {
         return seen.replies().values().stream()
                 .flatMap(reply ->
                         reply instanceof MasterReply.Answered answered ? Stream.of(answered.status()) : Stream.empty())
-                .filter(status -> status.path("active").asBoolean(false)
-                        && status.at("/masters/at").isString())
+                .filter(status -> status.active() && status.masters().hasAt())
                 .findFirst()
                 .map(DoctorChecks::clusterTime);
     }
 
-    private static CheckResult clusterTime(JsonNode active) {
-        Instant time = Instant.parse(active.at("/masters/at").asString("")).truncatedTo(SECONDS);
-        Instant wall =
-                Instant.ofEpochMilli(active.path("clockMillis").asLong(0)).truncatedTo(SECONDS);
+    private static CheckResult clusterTime(Api.Status active) {
+        Instant time = Instant.parse(active.masters().at()).truncatedTo(SECONDS);
+        Instant wall = Instant.ofEpochMilli(active.clockMillis()).truncatedTo(SECONDS);
         return Duration.between(time, wall).abs().toSeconds() <= 60
                 ? CheckResult.ok("cluster time", "follows the active master's clock")
                 : CheckResult.bad(

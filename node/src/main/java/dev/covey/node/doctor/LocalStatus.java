@@ -2,13 +2,13 @@ package dev.covey.node.doctor;
 
 import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.host.LocalAddresses;
+import dev.covey.cli.api.Api;
 import dev.covey.cli.command.StatusReport;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
 
 /** Gives the status commands their report on any node. Blocks; for one thread. */
 public final class LocalStatus implements StatusReport.Source {
@@ -25,28 +25,25 @@ public final class LocalStatus implements StatusReport.Source {
         DataDirectory directory = new DataDirectory(dataDirectory);
         // The active master of a healthy cluster knows everything, and its socket needs no TLS.
         MasterReply own = new StatusClient(clock, timeout, false).ask(directory);
-        if (own instanceof MasterReply.Answered(JsonNode status, Duration _)
+        if (own instanceof MasterReply.Answered(Api.Status status, Duration _)
                 && isHealthy(status)
                 && DiskSpace.of(dataDirectory).alert().isEmpty()) {
-            return new StatusReport(
-                    status.path("cluster"), status.path("masters"), status.path("nodes"), List.of(), true);
+            return new StatusReport(status.clusterJson(), status.mastersJson(), status.nodesJson(), List.of(), true);
         }
         return new ClusterDiagnosis(
                         ClusterObserver.observe(directory, directory.node().orElseThrow(), clock, timeout))
                 .report();
     }
 
-    private static boolean isHealthy(JsonNode status) {
-        boolean moved = status.at("/nodes/items")
-                .valueStream()
-                .filter(node -> node.path("id").equals(status.path("node")))
-                .flatMap(node -> node.path("links").valueStream())
-                .map(link -> link.path("local").asString(link.path("address").asString("")))
+    private static boolean isHealthy(Api.Status status) {
+        boolean moved = status.nodes().items().stream()
+                .filter(node -> node.id().equals(status.node()))
+                .flatMap(node -> node.links().stream())
+                .map(link -> link.localJson().asString(link.address()))
                 .anyMatch(LocalAddresses::lacks);
-        boolean missing = status.at("/masters/items")
-                .valueStream()
-                .anyMatch(member -> member.path("state").asString("").equals("unreachable"));
-        boolean degraded = status.at("/cluster/status/state").asString("").equals("Degraded");
-        return status.path("active").asBoolean(false) && !moved && !missing && !degraded;
+        boolean missing = status.masters().items().stream()
+                .anyMatch(member -> member.state().equals("unreachable"));
+        boolean degraded = status.cluster().status().state().equals("Degraded");
+        return status.active() && !moved && !missing && !degraded;
     }
 }

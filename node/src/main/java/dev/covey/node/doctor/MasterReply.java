@@ -1,7 +1,7 @@
 package dev.covey.node.doctor;
 
+import dev.covey.cli.api.Api;
 import java.time.Duration;
-import tools.jackson.databind.JsonNode;
 
 /** How one master responded to {@code GET /v1/status}. */
 sealed interface MasterReply {
@@ -11,7 +11,7 @@ sealed interface MasterReply {
      *
      * @param clockOffset how far its wall clock is from this machine's
      */
-    record Answered(JsonNode status, Duration clockOffset) implements MasterReply {}
+    record Answered(Api.Status status, Duration clockOffset) implements MasterReply {}
 
     /** It accepted the connection, but refused the request or is not the expected master. */
     record Rejected(String why) implements MasterReply {}

@@ -41,11 +41,7 @@ record NetworkChecks(ClusterObservation seen) {
 
     /** Makes one finding for each dead link that the cluster's own warnings do not name yet. */
     private Stream<CheckResult> deadLinks() {
-        List<String> warnings = seen.best()
-                .at("/cluster/status/warnings")
-                .valueStream()
-                .map(warning -> warning.asString(""))
-                .toList();
+        List<String> warnings = seen.best().cluster().status().warnings();
         Map<String, String> inUse = new TreeMap<>();
         for (List<PortProbe> round : seen.probes().values()) {
             for (PortProbe probe : round) {
@@ -77,12 +73,11 @@ record NetworkChecks(ClusterObservation seen) {
     /** Names the link that a probe tried, or else its address. */
     private String link(PortProbe probe) {
         String host = probe.address().host();
-        return seen.node(probe.node())
-                .path("links")
-                .valueStream()
-                .filter(link -> link.valueStream()
+        return seen.node(probe.node()).links().stream()
+                .filter(link -> link.json()
+                        .valueStream()
                         .anyMatch(value -> value.isString() && value.asString().equals(host)))
-                .map(link -> "link" + link.path("number").asInt(0))
+                .map(link -> "link" + link.number())
                 .findFirst()
                 .orElse(host);
     }
@@ -92,7 +87,7 @@ record NetworkChecks(ClusterObservation seen) {
     }
 
     private List<CheckResult> member(String id) {
-        String check = (seen.member(id).path("witness").asBoolean(false) ? "witness " : "master ") + seen.name(id);
+        String check = (seen.member(id).witness() ? "witness " : "master ") + seen.name(id);
         MasterReply reply = seen.replies().get(id);
         if (isSelf(id) && (!seen.runs(id) || new NodeChecks(seen).isMisaddressed())) {
             return List.of();
@@ -115,13 +110,11 @@ record NetworkChecks(ClusterObservation seen) {
                     "If 'covey nodes' on a master does not list this node, it was removed:"
                             + " join again with 'covey join STRING --leave-current'."));
         }
-        if (findings.isEmpty()
-                && !isSelf(id)
-                && seen.member(id).path("state").asString("").equals("unreachable")) {
+        if (findings.isEmpty() && !isSelf(id) && seen.member(id).state().equals("unreachable")) {
             findings.add(CheckResult.warn(
                     check,
-                    seen.node(id).has("slow")
-                            ? "is slow. " + seen.node(id).path("slow").asString("")
+                    seen.node(id).hasSlow()
+                            ? "is slow. " + seen.node(id).slow()
                             : "runs, but its database does not follow the leader",
                     "Run 'covey doctor' there, and read its log: 'journalctl -u covey'."));
         }

@@ -33,7 +33,7 @@ record NodeChecks(ClusterObservation seen) {
         String database = seen.self().health().map(NodeHealth::database).orElse("");
         if (!database.isEmpty()) {
             findings.add(CheckResult.bad("database", "does not run", database));
-        } else if (seen.runs(id) && seen.member(id).path("state").asString("").equals("unreachable")) {
+        } else if (seen.runs(id) && seen.member(id).state().equals("unreachable")) {
             findings.add(CheckResult.bad(
                     "database",
                     "the leader cannot reach this member",
@@ -73,14 +73,13 @@ record NodeChecks(ClusterObservation seen) {
         }
         String found = "reports to no master: " + health.disconnected();
         String remedy = "It reconnects by itself once it reaches the agents' port of an active master.";
-        boolean lost =
-                seen.node(seen.self().id()).at("/status/state").asString("").equals("Lost");
+        boolean lost = seen.node(seen.self().id()).status().state().equals("Lost");
         return lost ? CheckResult.bad("agent", found, remedy) : CheckResult.warn("agent", found, remedy);
     }
 
     /** The links as the cluster has them; the node's own file keeps those of its join. */
     private List<NodeLink> links() {
-        JsonNode links = seen.node(seen.self().id()).path("links");
+        JsonNode links = seen.node(seen.self().id()).linksJson();
         return links.isEmpty()
                 ? seen.self().file().links()
                 : links.valueStream()

@@ -51,7 +51,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
     /** With quorum the database counts the votes. Without one, this counts the voters that run. */
     static int reached(ClusterObservation seen) {
         return seen.hasQuorum()
-                ? seen.best().at("/masters/quorum/reached").asInt(0)
+                ? (int) seen.best().masters().quorum().reached()
                 : (int) seen.voters().stream().filter(seen::runs).count();
     }
 
@@ -99,10 +99,9 @@ record QuorumVerdict(State state, String summary, String remedy) {
                     "unknown (" + running + ", but did not confirm their leader in time)",
                     "Repeat with '--timeout 10s'. 'covey doctor' on each master shows pauses and" + " slow disks.");
         }
-        String cause =
-                seen.answers().anyMatch(answer -> answer.at("/masters/changing").asBoolean(false))
-                        ? "A change of members is unfinished."
-                        : "Their database ports are open, and an election takes only seconds.";
+        String cause = seen.answers().anyMatch(answer -> answer.masters().changing())
+                ? "A change of members is unfinished."
+                : "Their database ports are open, and an election takes only seconds.";
         return new QuorumVerdict(
                 State.ABSENT,
                 summary,
@@ -113,7 +112,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
     }
 
     private static boolean databaseBlocked(ClusterObservation seen, String id) {
-        int port = seen.node(id).at("/ports/raft").asInt(0);
+        long port = seen.node(id).ports().raft();
         return seen.probesOf(id)
                 .anyMatch(probe -> probe.address().port() == port && probe.result() != PortProbe.Result.OPEN);
     }

@@ -1,5 +1,6 @@
 package dev.covey.node.doctor;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.SingleRequest;
@@ -22,7 +23,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Asks one master for its status. The time-out counts only waiting for the master, so the slow start of this process
@@ -97,13 +97,13 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
         ApiReply reply =
                 SingleRequest.get(socket, "/v1/status?probe=" + probe + "&waitMillis=" + step().toMillis(), token);
         long now = clock.millis();
-        JsonNode body = reply.json();
+        Api.Status body = Api.Status.of(reply);
         return reply.status() == 200
                 ? new MasterReply.Answered(
                         body,
-                        Duration.ofMillis(body.path("clockMillis").asLong(now) - now)
+                        Duration.ofMillis(body.clockMillisJson().asLong(now) - now)
                                 .abs())
-                : new MasterReply.Rejected(body.path("detail").asString("HTTP " + reply.status()));
+                : new MasterReply.Rejected(Api.Problem.of(body).detailJson().asString("HTTP " + reply.status()));
     }
 
     private static int millis(Duration time) {

@@ -4,6 +4,7 @@ import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.packages.SystemPackages;
+import dev.covey.cli.api.Api;
 import dev.covey.model.PluralForms;
 import dev.covey.model.ShellWords;
 import dev.covey.model.cluster.nodes.NodePorts;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /** Checks that this machine has what a worker needs for its purposes. Blocks. */
 public record WorkerChecks(NodeFile node, HostPrograms programs, Clock clock) {
@@ -33,14 +33,12 @@ public record WorkerChecks(NodeFile node, HostPrograms programs, Clock clock) {
      * @param nodes as the masters' status lists them
      * @return empty if the node is not among them
      */
-    public static Optional<List<NodePurpose>> purposes(JsonNode nodes, String id) {
-        return nodes.valueStream()
-                .filter(each -> each.path("id").asString("").equals(id) && each.has("purposes"))
+    public static Optional<List<NodePurpose>> purposes(List<Api.Node> nodes, String id) {
+        return nodes.stream()
+                .filter(each -> each.id().equals(id) && each.hasPurposes())
                 .findFirst()
                 .map(own -> Stream.of(NodePurpose.values())
-                        .filter(purpose -> own.path("purposes")
-                                .valueStream()
-                                .anyMatch(word -> word.asString("").equals(purpose.word())))
+                        .filter(purpose -> own.purposes().contains(purpose.word()))
                         .toList());
     }
 

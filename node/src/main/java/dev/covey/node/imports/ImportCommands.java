@@ -1,5 +1,6 @@
 package dev.covey.node.imports;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {
             "Imports users and inbounds from another VPN panel.",
-            "Old links and cached server lines keep working. Repeating an import changes only what is new."
+            "Imported subscription URLs and cached server lines keep working. Repeating an import changes only what is new."
         })
 public final class ImportCommands {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
@@ -42,7 +43,11 @@ public final class ImportCommands {
         return group;
     }
 
-    @Command(description = "Starts a panel's inbounds and old links, and waits for the inbounds.")
+    @Command(
+            description = {
+                "Starts a panel's inbounds and imported subscription URLs.",
+                "It waits until the inbounds are active."
+            })
     void start(@Mixin GlobalOptions options, @Parameters(paramLabel = "PANEL", description = NAME) String name) {
         var panel = new PanelSwitch(options.client(), name);
         panel.set(true);
@@ -50,10 +55,14 @@ public final class ImportCommands {
         options.output()
                 .done(
                         Json.object().put("name", name).put("started", true),
-                        "The inbounds are active, and the old links are on.");
+                        "The inbounds are active, and the imported subscription URLs are on.");
     }
 
-    @Command(description = "Stops a panel's inbounds, fallbacks and old links, which frees their ports.")
+    @Command(
+            description = {
+                "Stops a panel's inbounds and imported subscription URLs.",
+                "It also stops the fallbacks, and frees all their ports."
+            })
     void stop(@Mixin GlobalOptions options, @Parameters(paramLabel = "PANEL", description = NAME) String name) {
         new PanelSwitch(options.client(), name).release();
         options.output()
@@ -76,11 +85,10 @@ public final class ImportCommands {
 
     private static String inactive(PanelSwitch panel) {
         return panel.inbounds().stream()
-                .filter(inbound -> !inbound.at("/status/state").asString("").equals("Active"))
-                .map(inbound -> "'%s' (%s)"
-                        .formatted(
-                                inbound.path("name").asString(""),
-                                inbound.at("/status/why").asString("")))
+                .map(Api.Inbound::of)
+                .filter(inbound -> !inbound.status().state().equals("Active"))
+                .map(inbound ->
+                        "'%s' (%s)".formatted(inbound.name(), inbound.status().why()))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -62,14 +62,14 @@ final class PanelImportCommand implements Runnable {
             names = "--url",
             paramLabel = "URL",
             description =
-                    "An old link without its token, such as https://panel.example.org:8000/sub. Repeatable. Defaults to the panel's settings.")
+                    "One of the panel's subscription URLs without its token, such as https://panel.example.org:8000/sub. Repeatable. Defaults to the panel's settings.")
     List<String> urls = new ArrayList<>();
 
     @Option(
             names = "--start",
             negatable = true,
             description =
-                    "Switch the inbounds and old links on or off. By default the first import starts them, and later ones leave them.")
+                    "Switch the inbounds and imported subscription URLs on or off. By default the first import starts them, and later ones leave them.")
     @Nullable
     Boolean start;
 
@@ -141,8 +141,8 @@ final class PanelImportCommand implements Runnable {
             return "This is a plan. Nothing was changed.";
         }
         return report.started()
-                ? "The inbounds and old links are on. See 'covey inbound list'."
-                : "The inbounds and old links are off. Once their ports are free, run: covey import start "
+                ? "The inbounds and imported subscription URLs are on. See 'covey inbound list'."
+                : "The inbounds and imported subscription URLs are off. Once their ports are free, run: covey import start "
                         + ShellWords.quote(name);
     }
 }

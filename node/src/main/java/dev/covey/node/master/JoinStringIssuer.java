@@ -1,12 +1,10 @@
 package dev.covey.node.master;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.master.cluster.membership.ssh.ConnectJob;
-import dev.covey.model.json.Json;
 import dev.covey.pki.join.JoinString;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Creates and revokes join strings for servers provisioned over SSH, through the local API. */
 final class JoinStringIssuer implements ConnectJob.JoinStringSource {
@@ -23,19 +21,21 @@ final class JoinStringIssuer implements ConnectJob.JoinStringSource {
 
     @Override
     public String make(String roles, String purposes) {
-        ObjectNode body = Json.object().put("role", roles).put("ttlSeconds", SECONDS);
-        List.of(purposes.split(",", -1)).forEach(body.putArray("purposes")::add);
-        return own.client().post(STRINGS, body).json().path("joinString").asString("");
+        Api.CreateJoinStringRequest body = new Api.CreateJoinStringRequest()
+                .role(roles)
+                .ttlSeconds(SECONDS)
+                .purposes(List.of(purposes.split(",", -1)));
+        return Api.JoinStringWithSecret.of(own.client().post(STRINGS, body)).joinString();
     }
 
     @Override
     public void withdraw(String joinString) {
         String id = JoinString.parse(joinString).secretId();
         ApiClient client = own.client();
-        for (JsonNode string : client.get(STRINGS).json().path("items")) {
-            if (string.path("id").asString("").equals(id)) {
-                for (JsonNode node : string.path("status").path("usedBy")) {
-                    client.delete(NODES + node.asString(""));
+        for (Api.JoinString string : Api.JoinStringList.of(client.get(STRINGS)).items()) {
+            if (string.id().equals(id)) {
+                for (String node : string.status().usedBy()) {
+                    client.delete(NODES + node);
                 }
             }
         }

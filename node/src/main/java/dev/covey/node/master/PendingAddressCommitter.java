@@ -1,5 +1,6 @@
 package dev.covey.node.master;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeLink;
@@ -13,8 +14,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Saves in the cluster the addresses that this master recorded without quorum, once it has one. Blocks; for one thread.
@@ -43,9 +42,11 @@ record PendingAddressCommitter(PendingAddresses pending, Supplier<Optional<Resou
             pending.remove(change.node());
             return;
         }
-        ObjectNode body = Json.object();
-        ArrayNode all = body.putArray("links");
-        change.links().forEach(link -> all.add(Json.tree(link).removeNulls()));
+        Api.UpdateNodeRequest body = new Api.UpdateNodeRequest()
+                .links(change.links().stream()
+                        .map(link ->
+                                Api.UpdateNodeRequest.Link.of(Json.tree(link).removeNulls()))
+                        .toList());
         try {
             api.client().patch("/v1/clusters/self/nodes/" + change.node(), body);
         } catch (CliException e) {

@@ -1,7 +1,7 @@
 package dev.covey.node.recovery;
 
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.Epoch;
 import dev.covey.model.PluralForms;
@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,13 +26,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record PlanText(RecoveryPlan plan, Instant now) {
 
-    private static final TextTable MASTERS = new TextTable(
-            TableColumn.at("MASTER", "/name"),
-            TableColumn.at("ANSWERS", "/answers"),
-            TableColumn.at("REVISION", "/revision"),
-            TableColumn.at("LAST CHANGE", "/changed"),
-            TableColumn.at("NO QUORUM FOR", "/staleFor"),
-            TableColumn.at("PLAN", "/plan"));
+    private static final TextTable<JsonNode> MASTERS = new TextTable<>(
+            item -> item,
+            item -> new TableRow()
+                    .text("MASTER", item.path("name"))
+                    .text("ANSWERS", item.path("answers"))
+                    .text("REVISION", item.path("revision"))
+                    .text("LAST CHANGE", item.path("changed"))
+                    .text("NO QUORUM FOR", item.path("staleFor"))
+                    .text("PLAN", item.path("plan")));
 
     /** Returns the plan as JSON; its {@code refusal} is null if the recovery is allowed. */
     public ObjectNode document(Optional<Problem> refusal) {

@@ -1,6 +1,7 @@
 package dev.covey.node.recovery;
 
 import dev.covey.agent.platform.host.LocalAddresses;
+import dev.covey.cli.api.Api;
 import dev.covey.master.vpn.inbounds.InboundWorkload;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -49,27 +50,21 @@ record RecoveryPeer(String id, String name, List<HostPort> endpoints, int inboun
     }
 
     /** Returns the other masters and witnesses from API responses. */
-    static List<RecoveryPeer> of(JsonNode nodes, JsonNode inbounds, String self) {
+    static List<RecoveryPeer> of(Api.NodeList nodes, Api.InboundList inbounds, String self) {
         Map<String, Integer> counts = new HashMap<>();
-        inbounds.path("items").forEach(each -> counts.merge(each.path("node").asString(""), 1, Integer::sum));
-        return nodes.path("items")
-                .valueStream()
-                .filter(node -> !node.path("id").asString("").equals(self) && isMember(node))
+        inbounds.items().forEach(each -> counts.merge(each.node(), 1, Integer::sum));
+        return nodes.items().stream()
+                .filter(node -> !node.id().equals(self) && isMember(node))
                 .map(node -> new RecoveryPeer(
-                        node.path("id").asString(""),
-                        node.path("name").asString(""),
-                        endpoints(
-                                links(node.path("links")),
-                                node.at("/ports/https").asInt(0)),
-                        counts.getOrDefault(node.path("id").asString(""), 0)))
+                        node.id(),
+                        node.name(),
+                        endpoints(links(node.linksJson()), (int) node.ports().https()),
+                        counts.getOrDefault(node.id(), 0)))
                 .toList();
     }
 
-    private static boolean isMember(JsonNode node) {
-        return node.path("roles")
-                .valueStream()
-                .map(role -> role.asString(""))
-                .anyMatch(role -> role.equals("master") || role.equals("witness"));
+    private static boolean isMember(Api.Node node) {
+        return node.roles().stream().anyMatch(role -> role.equals("master") || role.equals("witness"));
     }
 
     private static List<NodeLink> links(JsonNode links) {

@@ -1,5 +1,6 @@
 package dev.covey.node.recovery;
 
+import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.model.Problem;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Collects the state of all masters and builds a recovery plan. Changes nothing; blocks for some seconds.
@@ -44,23 +44,19 @@ public record RecoveryPlanner(DataDirectory directory, NodeFile node, EpochClien
     /** Plans from the running node's API; returns empty if it has not loaded its database. */
     public Optional<RecoveryPlan> planFromApi(ApiClient client) {
         ApiReply reply = client.get("/v1/epoch");
-        JsonNode nodes = client.list(CLUSTER + "nodes");
-        if (nodes.path("items")
-                .valueStream()
-                .noneMatch(each -> each.path("id").asString("").equals(node.nodeId()))) {
+        Api.NodeList nodes = Api.NodeList.of(client.list(CLUSTER + "nodes"));
+        if (nodes.items().stream().noneMatch(each -> each.id().equals(node.nodeId()))) {
             return Optional.empty();
         }
-        List<RecoveryPeer> others = RecoveryPeer.of(nodes, client.list(CLUSTER + "inbounds"), node.nodeId());
+        List<RecoveryPeer> others =
+                RecoveryPeer.of(nodes, Api.InboundList.of(client.list(CLUSTER + "inbounds")), node.nodeId());
         OptionalLong stale = reply.staleSeconds()
                 .map(text -> OptionalLong.of(Long.parseLong(text)))
                 .orElse(OptionalLong.empty());
         ReplicaPosition position = Json.read(reply.body(), ReplicaPosition.class);
-        Set<String> voters = client.get(CLUSTER + "masters")
-                .json()
-                .path("items")
-                .valueStream()
-                .filter(member -> member.path("voter").asBoolean())
-                .map(member -> member.path("node").asString())
+        Set<String> voters = Api.Masters.of(client.get(CLUSTER + "masters")).items().stream()
+                .filter(member -> member.voter())
+                .map(member -> member.node())
                 .collect(Collectors.toSet());
         return Optional.of(plan(LocalReplica.of(position, voters, stale), others));
     }

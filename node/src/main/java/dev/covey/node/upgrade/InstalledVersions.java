@@ -90,7 +90,7 @@ record InstalledVersions(Path running) {
             return Optional.of("It does not run as a service of its own. Start it with 'covey up --service'.");
         }
         if (Files.isDirectory(current(), LinkOption.NOFOLLOW_LINKS)) {
-            return Optional.of("%s must be a link. Move that directory, and run 'covey up --service' from it."
+            return Optional.of("%s must be a symlink. Move that directory, and run 'covey up --service' from it."
                     .formatted(current()));
         }
         return Files.isWritable(prefix())

@@ -1,5 +1,6 @@
 package dev.covey.node.upgrade;
 
+import dev.covey.cli.api.Api;
 import dev.covey.master.cluster.membership.join.VersionSkewPolicy;
 import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
 import dev.covey.master.platform.version.FeatureLevel;
@@ -17,10 +18,10 @@ import tools.jackson.databind.JsonNode;
 record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
     /** Throws if the feature level rules the version out. Unreachable masters are ignored. */
     void requireFeatureLevel(ReleaseVersion target) {
-        for (JsonNode state : answers(UpgradeEndpoints.PATH).toList()) {
-            ReleaseVersion.parse(state.path("minVersion").asString(""))
-                    .flatMap(min ->
-                            new FeatureLevel(state.path("featureLevel").asInt(), min, "").refusal(target.toString()))
+        for (Api.Upgrade state :
+                answers(UpgradeEndpoints.PATH).map(Api.Upgrade::of).toList()) {
+            ReleaseVersion.parse(state.minVersion())
+                    .flatMap(min -> new FeatureLevel((int) state.featureLevel(), min, "").refusal(target.toString()))
                     .ifPresent(problem -> {
                         throw new ProblemException(problem);
                     });
@@ -29,27 +30,25 @@ record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
 
     /** Throws unless the cluster can spare this node and can run beside the version. */
     void requireHealthyCluster(ReleaseVersion target) {
-        JsonNode status = answers("/v1/status?waitMillis=3000")
-                .filter(answer -> answer.path("active").asBoolean(false))
+        Api.Status status = answers("/v1/status?waitMillis=3000")
+                .map(Api.Status::of)
+                .filter(answer -> answer.active())
                 .findFirst()
                 .orElseThrow(() -> refused("No active master answers"));
-        if (answers(UpgradeEndpoints.PATH).anyMatch(state -> state.has("operation"))) {
+        if (answers(UpgradeEndpoints.PATH)
+                .anyMatch(state -> Api.Upgrade.of(state).hasOperation())) {
             throw refused("A cluster-wide upgrade is running");
         }
-        for (JsonNode node : status.at("/nodes/items")) {
-            String version = node.at("/status/version").asString("");
+        for (Api.Node node : status.nodes().items()) {
+            String version = node.status().version();
             if (VersionSkewPolicy.apart(version, target.toString())) {
                 throw refused("Version %s is not within one minor release of %s".formatted(target, version));
             }
         }
-        for (JsonNode member : status.at("/masters/items")) {
-            boolean otherVoter = member.path("voter").asBoolean(false)
-                    && !member.path("node").asString("").equals(self.nodeId());
-            if (self.mayVote()
-                    && otherVoter
-                    && member.path("state").asString("").equalsIgnoreCase("unreachable")) {
-                throw refused("Master '%s' is unreachable"
-                        .formatted(member.path("name").asString("")));
+        for (Api.Masters.Item member : status.masters().items()) {
+            boolean otherVoter = member.voter() && !member.node().equals(self.nodeId());
+            if (self.mayVote() && otherVoter && member.state().equalsIgnoreCase("unreachable")) {
+                throw refused("Master '%s' is unreachable".formatted(member.name()));
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.covey.node.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.platform.health.DiskSpace;
+import dev.covey.cli.api.Api;
 import dev.covey.cli.command.StatusReport;
 import dev.covey.master.cluster.membership.connectivity.PortProbe;
 import dev.covey.master.cluster.membership.connectivity.PortProbe.Result;
@@ -52,7 +53,7 @@ final class ClusterDiagnosisTest {
                 }
                 node.putObject("status").put("state", "Ready");
             }
-            replies.put(id, new MasterReply.Answered(status, Duration.ZERO));
+            replies.put(id, new MasterReply.Answered(Api.Status.of(status), Duration.ZERO));
         }
     }
 

@@ -176,14 +176,15 @@ final class TableColumnsTest {
         for (String module : List.of("cli", "node")) {
             try (Stream<Path> files = Files.walk(root.resolve(module).resolve("src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Pattern.compile("new TextTable\\([^;]*")
+                    Pattern.compile("new TableRow\\(\\)\\s*\\.[^;]*")
                             .matcher(Files.readString(file))
                             .results()
-                            .forEach(table -> tables.add(Pattern.compile("Column(?:\\.\\w+)?\\(\\s*\"([^\"]+)\"")
-                                    .matcher(table.group())
-                                    .results()
-                                    .map(found -> found.group(1))
-                                    .toList()));
+                            .forEach(table ->
+                                    tables.add(Pattern.compile("\\.(?:text|time|bytes)\\(\\s*\"([A-Z][A-Z/ ]*)\",")
+                                            .matcher(table.group())
+                                            .results()
+                                            .map(found -> found.group(1))
+                                            .toList()));
                 }
             }
         }

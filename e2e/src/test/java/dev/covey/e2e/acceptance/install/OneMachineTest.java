@@ -105,7 +105,7 @@ final class OneMachineTest {
     @Test
     void theServiceRestartsWhenKilledAndIsRemovedByUninstall() {
         String first = host.run(SOON, covey + "up --service" + NO_SITE + " 2>&1");
-        assertThat(first).contains("Client link", "not the subscription", "It runs in the background");
+        assertThat(first).contains("Share link", "not the subscription", "It runs in the background");
         assertThat(first.indexOf("vless://")).isLessThan(first.indexOf("/sub/"));
         // The masquerade site does not answer, so probes would withdraw the link.
         host.run(SOON, covey + "inbound update inbound-1 --no-probes");
@@ -120,7 +120,7 @@ final class OneMachineTest {
         String again = host.run("cat " + DATA + "/lock");
         assertThat(again).isNotEqualTo(process);
         assertThat(host.run(SOON, covey + "up 2>&1"))
-                .contains("Client link", "already running as process " + again.strip());
+                .contains("Share link", "already running as process " + again.strip());
         host.run(SOON, covey + "up --service");
         assertThat(host.run("cat " + DATA + "/lock")).isEqualTo(again);
         assertThat(host.run("stat -c %a " + DATA + "/log/covey.log")).isEqualTo("600\n");

@@ -75,7 +75,8 @@ public record WebhookTarget(URI url, byte[] key) {
         byte[] key = {};
         if (secret.startsWith(PREFIX)) {
             try {
-                key = Base64.getDecoder().decode(secret.substring(PREFIX.length()));
+                key = Base64.getDecoder()
+                        .decode(secret.substring(PREFIX.length()).strip());
             } catch (IllegalArgumentException e) {
                 // rejected by the length check below
             }

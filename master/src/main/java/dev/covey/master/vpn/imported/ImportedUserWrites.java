@@ -35,8 +35,8 @@ public final class ImportedUserWrites {
                 .action(
                         new KindDescription.Verb(
                                 "retire-link",
-                                "Ends the links that a user has from another panel.",
-                                "has no old link any more",
+                                "Ends the subscription URLs that a user has from another panel.",
+                                "has no imported subscription URL any more",
                                 "",
                                 true),
                         (user, change) -> retire(user, change, ImportedAccount::withoutLink))

@@ -44,17 +44,17 @@ public record PanelKind(StoreSealer seals) {
                     return new KindCommand(VpnKinds.PANEL, "create", context -> create(request, context));
                 })
                 .update(
-                        "Changes where and how a panel's old links are answered.",
+                        "Changes how nodes serve a panel's imported subscription URLs.",
                         PanelRequest.class,
                         request -> (panel, change) -> update(panel, request, change))
-                .delete("Ends a panel's old links and imported secrets, and keeps its users.", PanelKind::delete)
+                .delete("Ends a panel's imported subscription URLs and secrets. Its users stay.", PanelKind::delete)
                 .columns(
-                        "Manages the old links and secrets of imported VPN panels.",
+                        "Manages imported VPN panels' subscription URLs and secrets.",
                         Column.of("Software", "software"),
                         Column.of("Enabled", "enabled"),
                         Column.of("Users", "users"),
-                        Column.of("Old links", "links"),
-                        Column.of("Links in use", "linksInUse"),
+                        Column.of("Imported URLs", "links"),
+                        Column.of("URLs in use", "linksInUse"),
                         Column.of("Secrets", "secrets"),
                         Column.of("Secrets in use", "secretsInUse"),
                         Column.of("URLs", "urls").detail(),

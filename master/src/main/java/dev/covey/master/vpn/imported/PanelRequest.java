@@ -13,12 +13,12 @@ import java.util.Optional;
  *
  * @param name Its name; required for a new panel.
  * @param labels Labels to set; null removes one.
- * @param software The program that issued the links; required for a new panel.
- * @param enabled Whether nodes answer the old links. They free the ports if not.
- * @param urls An address of old links without the token, such as https://panel.example.org:8000/sub.
- * @param nodes A node that answers old links. Default: the masters, and the nodes that a URL names.
+ * @param software The program that issued the subscription URLs; required for a new panel.
+ * @param enabled Whether nodes serve the imported subscription URLs. They free the ports if not.
+ * @param urls An imported subscription URL without the token, such as https://panel.example.org:8000/sub.
+ * @param nodes A node that serves the imported subscription URLs. Default: the masters, and the nodes that a URL names.
  * @param signingSecrets Up to eight secrets with which the panel signed tokens. They are never returned.
- * @param certificate The certificate of the links' hosts, in PEM; empty to show each node's own.
+ * @param certificate The certificate of the URLs' hosts, in PEM; empty to present each node's own.
  * @param privateKey The certificate's key, in PEM.
  */
 public record PanelRequest(

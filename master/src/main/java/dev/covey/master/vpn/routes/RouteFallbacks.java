@@ -37,7 +37,7 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
 
     private static final KindDescription.Verb VERB = new KindDescription.Verb(
             "add-fallback",
-            "Gives each inbound of a route a second way in.",
+            "Adds a second protocol and transport to each inbound of a route.",
             "has a fallback",
             "'covey inbound list' shows its ports.",
             false);

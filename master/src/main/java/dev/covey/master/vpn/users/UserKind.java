@@ -39,7 +39,7 @@ public final class UserKind {
     /** More than the number of users any cluster creates between two backups. */
     private static final long LEAP = 1_000_000;
 
-    private static final String LINK_HINT = "Get their link with: covey user link %s";
+    private static final String LINK_HINT = "Get their subscription URL with: covey user link %s";
 
     private UserKind() {}
 
@@ -79,18 +79,23 @@ public final class UserKind {
                         new Verb("forget-devices", "Forgets all devices of a user.", "has no devices now", "", false),
                         UserKind::forgetDevices)
                 .action(
-                        new Verb("revoke", "Replaces a user's link and credential.", "has a new link", LINK_HINT, true),
+                        new Verb(
+                                "revoke",
+                                "Replaces a user's subscription URL and credential.",
+                                "has a new subscription URL",
+                                LINK_HINT,
+                                true),
                         (user, change) -> revoke(user, change, seals))
                 .action(
                         new Verb(
                                 "rotate",
-                                "Replaces a user's credentials and keeps their link.",
+                                "Replaces a user's credentials and keeps their subscription URL.",
                                 "has new credentials",
                                 "",
                                 true),
                         (user, change) -> rotate(user, change, seals))
                 .columns(
-                        "Manages VPN users and their subscription links.",
+                        "Manages VPN users and their subscription URLs.",
                         Column.of("State", "status.state"),
                         Column.of("Used", "usedBytes", ValueFormat.TRAFFIC),
                         Column.of("Limit", "dataLimitBytes", ValueFormat.TRAFFIC)
@@ -106,7 +111,7 @@ public final class UserKind {
                         Column.of("After first use", "holdSeconds", ValueFormat.SECONDS)
                                 .detail(),
                         Column.of("Imported from", "imported.panel").detail(),
-                        Column.of("Old link", "imported.link").detail(),
+                        Column.of("Imported URL", "imported.link").detail(),
                         Column.of("Imported secrets", "imported.secrets").detail(),
                         Column.of("Note", "note"));
     }

@@ -1,0 +1,81 @@
+package dev.covey.cli.command.cluster;
+
+import dev.covey.cli.apply.ManifestApplier;
+import dev.covey.cli.apply.ManifestReader;
+import dev.covey.cli.command.ApiRequests;
+import dev.covey.cli.command.ConfirmOption;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.cluster.settings.SshLogin;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code covey apply} command. */
+@Command(
+        name = "apply",
+        description = {
+            "Creates and updates resources from YAML files.",
+            "Each document has a kind, a name and the fields of the API's create and update requests."
+                    + " Fields that a document leaves out keep their values.",
+            "Write a secret as {fromEnv: NAME} or {fromFile: PATH}."
+        })
+public final class ApplyCommand implements Runnable {
+
+    @Mixin
+    GlobalOptions options = new GlobalOptions();
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            required = true,
+            description = "A file, a directory of .yaml and .yml files, or - for standard input. Repeatable.")
+    List<Path> files = new ArrayList<>();
+
+    @Option(names = "--plan", description = "Show the differences and change nothing.")
+    boolean plan;
+
+    @Option(names = "--prune", description = "Delete the undeclared resources of the kinds that the files name.")
+    boolean prune;
+
+    @Option(
+            names = "--resend",
+            description = "Also update the fields that cannot be compared, such as environment values and user data.")
+    boolean resend;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "Maximum time to wait for each image or pool, such as 10m. Defaults to 1h.")
+    String timeout = "1h";
+
+    @Mixin
+    ConfirmOption confirm = new ConfirmOption();
+
+    private final InstantSource clock;
+
+    /** Creates the command with the clock that bounds its waits. */
+    public ApplyCommand(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public void run() {
+        Duration maxWait = ApiRequests.parseDuration(timeout);
+        ManifestApplier applier = new ManifestApplier(
+                new ManifestReader(files, System.in),
+                options.client(),
+                options.output(),
+                new ManifestApplier.ApplyOptions(prune, resend, System.getenv(), ApiRequests::size));
+        if (plan) {
+            applier.printPlan();
+        } else {
+            applier.confirm(confirm::ask);
+            applier.apply(clock, maxWait, SshLogin::find, losses -> confirm.askToDestroy(options, losses));
+        }
+    }
+}

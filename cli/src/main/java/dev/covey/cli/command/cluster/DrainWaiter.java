@@ -1,0 +1,88 @@
+package dev.covey.cli.command.cluster;
+
+import dev.covey.cli.api.Api;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.command.ApiRequests;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.WaitOptions;
+import dev.covey.cli.command.WriteHook;
+import dev.covey.cli.output.CellFormatter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Locale;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Waits until the workloads that a drain moves have left the node. Pinned instances and containers of class keep stay.
+ */
+public final class DrainWaiter implements WriteHook {
+    private static final String NODES = "nodes";
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private final InstantSource clock;
+
+    @Mixin
+    WaitOptions waitOptions = new WaitOptions();
+
+    public DrainWaiter(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public void finish(GlobalOptions options, JsonNode written, String sentence) {
+        Api.Node node = Api.Node.of(written);
+        Instant end = clock.instant().plus(ApiRequests.parseDuration(waitOptions.timeout));
+        String name = CellFormatter.text(node.name());
+        String shown = "";
+        for (String left = leaving(options, node); !left.isEmpty(); left = leaving(options, node)) {
+            String pending = "Node '%s' is out of service, but still has: %s.".formatted(name, left);
+            if (!waitOptions.wait) {
+                options.output().done(node, pending);
+                return;
+            }
+            requireProgress(options, node, pending);
+            if (!clock.instant().isBefore(end)) {
+                throw new CliException(ExitCode.UNKNOWN, pending + " The drain goes on. See 'covey operation list'.");
+            }
+            if (!left.equals(shown)) {
+                shown = left;
+                options.output().note("Waiting for these to leave: %s.".formatted(left));
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        options.output().done(node, sentence);
+    }
+
+    /** Describes what has yet to leave; empty if nothing has. */
+    private static String leaving(GlobalOptions options, Api.Node node) {
+        return Api.WorkloadList.of(options.client().list(ApiRequests.of(NODES, node.id()) + "/workloads"))
+                .items()
+                .stream()
+                .filter(workload -> !workload.leaving().isEmpty())
+                .map(workload -> "%s '%s'"
+                        .formatted(
+                                CellFormatter.text(workload.kind()).toLowerCase(Locale.ROOT),
+                                String.join("', '", CellFormatter.texts(workload.leaving()))))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Throws if nothing can move, so that a script does not wait for its timeout. */
+    private static void requireProgress(GlobalOptions options, Api.Node drained, String pending) {
+        boolean hasTarget = false;
+        for (Api.Node node :
+                Api.NodeList.of(options.client().list(ApiRequests.of(NODES))).items()) {
+            if (node.id().equals(drained.id()) && node.status().state().equals("Lost")) {
+                throw new CliException(ExitCode.FAILED, pending + " It is lost, so nothing can migrate from it.");
+            }
+            hasTarget |= node.roles().contains("worker") && node.availability().equals("active");
+        }
+        if (!hasTarget) {
+            throw new CliException(ExitCode.FAILED, pending + " They stay until another worker is in service.");
+        }
+    }
+}

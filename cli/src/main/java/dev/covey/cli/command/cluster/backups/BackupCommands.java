@@ -1,0 +1,122 @@
+package dev.covey.cli.command.cluster.backups;
+
+import dev.covey.cli.api.Api;
+import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.command.ApiField;
+import dev.covey.cli.command.ApiRequests;
+import dev.covey.cli.command.ConfirmOption;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.OperationFollower;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TableRow;
+import dev.covey.cli.output.TextTable;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code covey backup} commands. */
+@Command(name = "backup", description = "Backs up and restores the cluster and its instances.")
+public final class BackupCommands {
+
+    private static final String ALL = "backups";
+    private static final String BUCKET = "s3://";
+
+    private final InstantSource clock;
+
+    /** Creates the commands with the clock used for timeouts. */
+    public BackupCommands(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Command(
+            name = "schedule",
+            description = {
+                "Sets the backup destination, interval and passphrase. Omitted settings are" + " unchanged.",
+                "You need the passphrase to restore a backup. Store it outside the cluster."
+            })
+    void schedule(
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
+            @Mixin PassphraseOption passphrase,
+            @Mixin BucketOptions bucket,
+            @Option(
+                            names = "--to",
+                            paramLabel = "PLACE",
+                            description = "Destination: a directory on the active master, or" + " s3://BUCKET/PREFIX.")
+                    @Nullable
+                    String to,
+            @ApiField("everyHours")
+                    @Option(
+                            names = "--every",
+                            paramLabel = "TIME",
+                            description = "Interval, such as 6h. Defaults to 1d; 0h disables scheduled" + " backups.")
+                    @Nullable
+                    String every,
+            @Option(names = "--keep", paramLabel = "N", description = "Number of backups to keep. Defaults to 7.")
+                    @Nullable
+                    Integer keep) {
+        Api.UpdateBackupScheduleRequest body = new Api.UpdateBackupScheduleRequest()
+                .to(to)
+                .everyHours(every == null ? null : hours(every))
+                .keep(keep)
+                .passphrase(passphrase.given().orElse(null));
+        if (bucket.asked() || (to != null && to.startsWith(BUCKET))) {
+            body.setAll(bucket.body());
+        }
+        ApiReply changed = confirm.client(options).patch(ApiRequests.of(ALL), body);
+        options.output().done(changed, "Schedule saved. Run 'covey backup save' to back up now.");
+    }
+
+    public static int hours(String every) {
+        Duration period = ApiRequests.parseDuration(every);
+        if (period.toMinutesPart() != 0 || period.toSecondsPart() != 0) {
+            throw new CliException(ExitCode.USAGE, "The interval must be whole hours or days, such as 6h or 1d.");
+        }
+        return Math.clamp(period.toHours(), 0, Integer.MAX_VALUE);
+    }
+
+    @Command(name = "save", description = "Backs up the cluster now.")
+    void save(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Option(names = "--to", paramLabel = "PLACE", description = "Destination for this backup only.") @Nullable
+                    String to) {
+        ApiReply started = options.client().post(ApiRequests.of(ALL), new Api.StartBackupRequest().to(to));
+        follow.await(options, started, clock);
+    }
+
+    @Command(name = "list", description = "Lists backups, newest first.")
+    void list(@Mixin GlobalOptions options) {
+        Api.Backups answer = Api.Backups.of(options.client().get(ApiRequests.of(ALL)));
+        OutputPrinter output = options.output();
+        TextTable<Api.Backups.Item> table = new TextTable<>(
+                Api.Backups.Item::of,
+                backup -> new TableRow()
+                        .time("SAVED", backup.savedAt())
+                        .bytes("SIZE", backup.bytesJson())
+                        .text("FILE", backup.name()));
+        output.list(answer, table, "There are no backups.");
+        if (output.isMachineReadable()) {
+            return;
+        }
+        output.note(schedule(answer));
+        String error = CellFormatter.text(answer.error());
+        if (!error.isEmpty()) {
+            throw new CliException(ExitCode.FAILED, error);
+        }
+    }
+
+    private static String schedule(Api.Backups answer) {
+        if (!answer.hasTo()) {
+            return "No destination is set. Set one with 'covey backup schedule --to ...'.";
+        }
+        String next = answer.hasNextAt() ? CellFormatter.time(answer.nextAt()) : "on demand";
+        return "Destination: %s. Next backup: %s.".formatted(CellFormatter.text(answer.to()), next);
+    }
+}

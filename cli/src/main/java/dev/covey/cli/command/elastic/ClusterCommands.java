@@ -1,0 +1,371 @@
+package dev.covey.cli.command.elastic;
+
+import dev.covey.cli.api.Api;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.command.ApiField;
+import dev.covey.cli.command.ApiRequests;
+import dev.covey.cli.command.ConfirmOption;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.OperationFollower;
+import dev.covey.cli.command.cluster.ClusterDeleteCommand;
+import dev.covey.cli.command.cluster.ClusterLinkOptions;
+import dev.covey.cli.command.cluster.ExposureOptions;
+import dev.covey.cli.command.cluster.FailoverOptions;
+import dev.covey.cli.command.cluster.SshTargetOptions;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TableRow;
+import dev.covey.cli.output.TextTable;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.PluralForms;
+import dev.covey.model.json.Json;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code covey cluster} commands, for this cluster and for linked and elastic ones. */
+@Command(
+        name = "cluster",
+        subcommands = ClusterDeleteCommand.class,
+        description = "Manages this cluster, linked and elastic clusters.")
+public final class ClusterCommands {
+
+    private static final int MAX_LOG_LINES = 100_000;
+
+    private final InstantSource clock;
+
+    /** Creates the commands with the clock used for timeouts. */
+    public ClusterCommands(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Command(name = "list", description = "Lists clusters, starting with this one.")
+    void list(@Mixin GlobalOptions options) {
+        TextTable<Api.Cluster> table = new TextTable<>(
+                Api.Cluster::of,
+                cluster -> new TableRow()
+                        .text("NAME", cluster.name())
+                        .text("STATE", cluster.status().state())
+                        .text("MASTERS", cluster.counts().mastersJson())
+                        .text("WORKERS", cluster.counts().workersJson())
+                        .text("USERS", cluster.counts().usersJson())
+                        .text("ONLINE", cluster.counts().onlineJson())
+                        .text("SEEN", seen(cluster))
+                        .text("ID", cluster.id()));
+        options.output().list(options.client().list(ApiClient.CLUSTERS), table, "There are no clusters.");
+    }
+
+    private static String seen(Api.Cluster cluster) {
+        if (cluster.self() || cluster.hasElastic()) {
+            return "now";
+        }
+        String at = CellFormatter.time(cluster.link().seenAt());
+        return at.isEmpty() ? "never" : at;
+    }
+
+    @Command(name = "show", description = "Shows one cluster.")
+    void show(
+            @Mixin GlobalOptions options,
+            @Parameters(
+                            paramLabel = "CLUSTER",
+                            arity = "0..1",
+                            description = "The cluster's name or id. Defaults to this cluster.")
+                    @Nullable
+                    String cluster) {
+        ApiClient client = options.client();
+        String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
+        Api.Cluster found = Api.Cluster.of(client.get(path));
+        ClusterSummary.of(found).show(options.output(), found);
+    }
+
+    @Command(
+            name = "create",
+            description = "Creates an elastic cluster. Its instances run behind a load balancer, on your"
+                    + " workers or in a cloud, and scale with load.")
+    void create(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin ElasticOptions elastic,
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.") String name,
+            @Option(names = "--image", required = true, paramLabel = "IMAGE", description = "Image for the instances.")
+                    String image,
+            @Option(names = "--cloud", paramLabel = "CLOUD", description = "Cloud to run in. Defaults to your workers.")
+                    @Nullable
+                    String cloud,
+            @Parameters(
+                            index = "1..*",
+                            paramLabel = "COMMAND",
+                            description = "Command to run in each instance. Defaults to the image's" + " command.")
+                    @Nullable
+                    List<String> command) {
+        Api.CreateClusterRequest body = Api.CreateClusterRequest.of(elastic.body())
+                .name(name)
+                .image(image)
+                .cloud(cloud)
+                .command(command)
+                .rollout(Api.CreateClusterRequest.Rollout.of(elastic.rollout(null, null)));
+        follow.await(options, options.client().post(ApiClient.CLUSTERS, body), clock);
+    }
+
+    @Command(
+            name = "rollout",
+            description = "Starts a rolling update of an elastic cluster. If the new instances do not"
+                    + " become healthy, the update is rolled back. --lazy, --canary, --surge,"
+                    + " --max-unavailable and --min-ready hold for this roll-out only.")
+    void rollout(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin ElasticOptions elastic,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Option(
+                            names = "--image",
+                            paramLabel = "IMAGE",
+                            description = "Image for the new instances. Defaults to the configured" + " image.")
+                    @Nullable
+                    String image,
+            @Option(names = "--lazy", description = "Keep existing instances; only new ones use the new image.")
+                    boolean lazy,
+            @ApiField("rollout.canary")
+                    @Option(
+                            names = "--canary",
+                            paramLabel = "N",
+                            description = "Replace this many instances, then pause until you repeat the"
+                                    + " command without this option.")
+                    @Nullable
+                    Integer canary) {
+        Api.UpdateClusterRequest body = elastic.body()
+                .image(image)
+                .rolloutOverride(Api.UpdateClusterRequest.RolloutOverride.of(
+                        elastic.rollout(lazy ? "lazy" : "rolling", canary)));
+        if (elastic.defaultMode != null) {
+            body.editRollout().mode(elastic.defaultMode);
+        }
+        ApiClient client = options.client();
+        ApiReply answer = client.patch(client.cluster(cluster), body);
+        if (Api.Operation.of(answer).hasAttempt()) {
+            follow.await(options, answer, clock);
+        } else {
+            options.output().done(answer, "There is nothing to replace.");
+        }
+    }
+
+    @Command(name = "logs", description = "Prints the logs of an elastic cluster's instances.")
+    int logs(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Option(
+                            names = {"-f", "--follow"},
+                            description = "Keep printing new lines, also those of instances that start later.")
+                    boolean follow,
+            @Option(
+                            names = "--lines",
+                            paramLabel = "N",
+                            defaultValue = "100",
+                            description = "How many of each instance's last lines (default: ${DEFAULT-VALUE}).")
+                    int lines) {
+        FieldChecks.range("--lines", lines, 0, MAX_LOG_LINES);
+        ClusterLogs logs = new ClusterLogs(
+                options.client(), options.output(), options.client().cluster(cluster));
+        if (!follow) {
+            return logs.print(lines);
+        }
+        logs.follow(lines);
+        return 0;
+    }
+
+    @Command(name = "scale", description = "Sets a fixed size or resumes autoscaling.")
+    void scale(
+            @Mixin GlobalOptions options,
+            @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Parameters(index = "1", paramLabel = "N|auto", description = "Number of instances, or 'auto'.")
+                    String size) {
+        if (!size.matches("[1-9][0-9]{0,2}|auto")) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "The size must be a number or auto, not '%s'.".formatted(CellFormatter.quoted(size)));
+        }
+        int fixed = size.equals("auto") ? 0 : Integer.parseInt(size);
+        ApiClient client = options.client();
+        options.output()
+                .done(
+                        client.patch(client.cluster(cluster), new Api.UpdateClusterRequest().fixedSize(fixed)),
+                        fixed == 0
+                                ? "Cluster '%s' scales automatically.".formatted(cluster)
+                                : "Cluster '%s' is scaling to %s."
+                                        .formatted(cluster, PluralForms.count(fixed, "instance")));
+    }
+
+    @Command(
+            name = "simulate",
+            description = "Simulates autoscaling under a given load. You can try other settings too;"
+                    + " nothing is changed.")
+    void simulate(
+            @Mixin GlobalOptions options,
+            @Mixin ElasticOptions elastic,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Option(
+                            names = "--load",
+                            required = true,
+                            paramLabel = "MINUTE:WORK",
+                            description = "Total load from the given minute on: requests per second,"
+                                    + " connections, or fully busy instances for CPU.")
+                    List<String> load,
+            @Option(
+                            names = "--minutes",
+                            paramLabel = "N",
+                            defaultValue = "60",
+                            description = "Length of the simulation (default: ${DEFAULT-VALUE}).")
+                    int minutes) {
+        Api.SimulateScalingRequest body = Api.SimulateScalingRequest.of(elastic.body())
+                .minutes(minutes)
+                .load(load.stream().map(ClusterCommands::demand).toList());
+        ApiClient client = options.client();
+        Api.Simulation played = Api.Simulation.of(client.post(client.cluster(cluster) + ":simulate", body));
+        TextTable<Api.Simulation.Change> table = new TextTable<>(
+                Api.Simulation.Change::of,
+                change -> new TableRow()
+                        .text("AT", minute(change.seconds()))
+                        .text("INSTANCES", change.sizeJson())
+                        .text("WHY", change.why()));
+        options.output()
+                .list(
+                        OutputPrinter.items(played.changesJson()),
+                        table,
+                        "The size stays at %d.".formatted(played.size()));
+    }
+
+    private static Api.SimulateScalingRequest.Load demand(String text) {
+        if (!text.matches("[0-9]{1,5}:[0-9]{1,9}(\\.[0-9]{1,6})?")) {
+            throw new CliException(
+                    ExitCode.USAGE, "--load must look like 10:2.5, not '%s'.".formatted(CellFormatter.quoted(text)));
+        }
+        int colon = text.indexOf(':');
+        return new Api.SimulateScalingRequest.Load()
+                .minute(Integer.parseInt(text.substring(0, colon)))
+                .work(Double.parseDouble(text.substring(colon + 1)));
+    }
+
+    private static String minute(long seconds) {
+        return "%d:%02d".formatted(seconds / 60, seconds % 60);
+    }
+
+    @Command(name = "link", description = "Links an existing cluster to this one. It keeps running independently.")
+    void link(@Mixin GlobalOptions options, @Mixin OperationFollower follow, @Mixin ClusterLinkOptions link) {
+        follow.await(options, options.client().post(ApiClient.CLUSTERS, link.body()), clock);
+    }
+
+    @Command(
+            name = "connect",
+            description =
+                    "Creates a cluster on a server over SSH and links it. It runs independently of" + " this one.")
+    void connect(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin SshTargetOptions target,
+            @Option(names = "--name", paramLabel = "NAME", required = true, description = "The new cluster's name.")
+                    String name) {
+        ApiReply started = target.send(options.client(), ApiClient.CLUSTERS, new Api.CreateClusterRequest().name(name));
+        follow.await(options, started, clock);
+        // Otherwise the password stays for the console or the API to show.
+        if (!follow.result().isEmpty() && !options.output().isMachineReadable()) {
+            String path = options.client().cluster(follow.result()) + ":password";
+            Api.InitialPassword shown = Api.InitialPassword.of(options.client().post(path, Json.object()));
+            options.output().note("Password for 'admin' of the new cluster (shown only once):");
+            options.output().value(CellFormatter.text(shown.password()));
+        }
+    }
+
+    @Command(name = "unlink", description = "Unlinks a cluster. It keeps running and stays listed as archived.")
+    void unlink(
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Option(names = "--plan", description = "Show what would happen without changing anything.") boolean plan,
+            @Option(names = "--forget", description = "Also remove the archived entry.") boolean forget) {
+        String of = options.client().cluster(cluster);
+        if (!Api.Cluster.of(options.client().get(of)).hasLink()) {
+            throw new CliException(ExitCode.CONFLICT, "Cluster '%s' is not a linked cluster.".formatted(cluster));
+        }
+        String path = of + "?unlink=true&forget=" + forget;
+        if (plan) {
+            options.output().plan(options.client().delete(path + "&plan=true"));
+            return;
+        }
+
+        confirm.ask("Unlink cluster '" + cluster + "' from this one");
+        options.client().delete(path);
+        options.output()
+                .deleted(
+                        cluster,
+                        "Cluster '%s' is %s here; nothing changed on its nodes."
+                                .formatted(cluster, forget ? "forgotten" : "archived"));
+    }
+
+    @Command(name = "update", description = "Updates this cluster or an elastic cluster.")
+    void update(
+            @Mixin GlobalOptions options,
+            @Mixin ElasticOptions elastic,
+            @Mixin ExposureOptions exposure,
+            @Mixin FailoverOptions failover,
+            @Parameters(
+                            paramLabel = "CLUSTER",
+                            arity = "0..1",
+                            description = "The cluster's name or id. Defaults to this cluster.")
+                    @Nullable
+                    String cluster,
+            @Option(names = "--name", paramLabel = "NAME", description = "New name.") @Nullable String name,
+            @Option(names = "--profile-title", paramLabel = "TEXT", description = "Profile title shown in users' apps.")
+                    @Nullable
+                    String profileTitle,
+            @Option(names = "--support-url", paramLabel = "URL", description = "Support URL shown to users.") @Nullable
+                    String supportUrl,
+            @Option(
+                            names = "--time-zone",
+                            paramLabel = "ZONE",
+                            description = "Time zone of users' dates, such as Asia/Tehran.")
+                    @Nullable
+                    String timeZone,
+            @ApiField("guestAllowedNetworks")
+                    @Option(
+                            names = "--guest-allow-network",
+                            paramLabel = "CIDR",
+                            split = ",",
+                            description = "Private address ranges that every instance can reach; '' for none.")
+                    @Nullable
+                    List<String> guestNetworks,
+            @Option(
+                            names = "--operator-addresses",
+                            paramLabel = "CIDR",
+                            split = ",",
+                            description =
+                                    "Ranges in which operators may choose floating addresses and networks; '' for none.")
+                    @Nullable
+                    List<String> operatorAddresses) {
+        Api.UpdateClusterRequest body = elastic.body()
+                .name(name)
+                .profileTitle(profileTitle)
+                .supportUrl(supportUrl)
+                .timeZone(timeZone)
+                .guestAllowedNetworks(ApiRequests.withoutEmpty(guestNetworks))
+                .operatorAddresses(ApiRequests.withoutEmpty(operatorAddresses));
+        exposure.addTo(body);
+        failover.addTo(body);
+        Api.UpdateClusterRequest.Rollout rollout = elastic.rollout(null, null);
+        if (!rollout.object().isEmpty()) {
+            body.rollout(rollout);
+        }
+        ApiClient client = options.client();
+        String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
+        ApiReply answer = client.patch(path, body);
+        boolean started = Api.Operation.of(answer).hasAttempt();
+        options.output()
+                .done(answer, ClusterUpdateReport.of(Api.Cluster.of(started ? client.get(path) : answer), started));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.covey.cli.command.guests;
+
+import dev.covey.cli.api.Api;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.InstanceRemoval;
+import dev.covey.cli.command.ApiRequests;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.WaitOptions;
+import dev.covey.cli.command.WriteHook;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+
+/** Lets {@code covey instance delete} wait for a member of an elastic cluster, which is drained first. */
+public final class InstanceDeletion implements WriteHook {
+
+    @Mixin
+    WaitOptions waitOptions = new WaitOptions();
+
+    @Override
+    public void deleted(GlobalOptions options, String name, String sentence) {
+        Optional<Api.Instance> member = remaining(options, name);
+        String draining = "Instance '%s' is deleted once it has finished its requests.".formatted(name);
+        if (member.isPresent() && waitOptions.wait) {
+            options.output().note(draining);
+            new InstanceRemoval(options.client(), ApiRequests.parseDuration(waitOptions.timeout))
+                    .awaitInstance(member.get().id());
+        }
+        options.output().deleted(name, member.isEmpty() || waitOptions.wait ? sentence : draining);
+    }
+
+    private static Optional<Api.Instance> remaining(GlobalOptions options, String name) {
+        try {
+            return Optional.of(Api.Instance.of(options.client().get(ApiRequests.of("instances", name))))
+                    .filter(instance -> !instance.cluster().isEmpty());
+        } catch (CliException e) {
+            // It is gone, or the masters are; the deletion is accepted either way.
+            return Optional.empty();
+        }
+    }
+}

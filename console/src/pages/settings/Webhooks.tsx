@@ -1,0 +1,120 @@
+import { Send } from "lucide-react";
+import { useState } from "react";
+import { call, sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
+import { asProblem } from "~/api/problem";
+import type { CreateWebhookRequest, Webhook } from "~/api/schema";
+import { FormDialog } from "~/forms/FormDialog";
+import { usePost } from "~/forms/useCreate";
+import { usePatch } from "~/forms/useEdit";
+import { useEditForm, useEnclosingForm, useForm } from "~/forms/useForm";
+import { type Closes, editAction, removeAtOnce } from "~/kinds/kind";
+import { kindPages } from "~/kinds/kindPages";
+import { useList } from "~/live/useList";
+import { showToast, warn } from "~/ui/toasts";
+import { day } from "~/util/time";
+import { Once } from "./Once";
+
+export const { List: Webhooks, Item } = kindPages<Webhook>({
+  noun: "Webhook",
+  title: "Webhooks",
+  text: "Send events to a pager, a chat or a shop, signed according to Standard Webhooks.",
+  empty: "No webhook yet.",
+  path: "/settings/webhooks",
+  home: "/settings/alerts",
+  scope: "other",
+  useList: () => useList(apiPath("webhooks")),
+  columns: [
+    { name: "Host", of: (webhook) => webhook.host },
+    { name: "Receives", of: receives },
+    { name: "Delivery", of: deliveryOf, width: "wraps" },
+  ],
+  facts: [{ name: "Types", of: (webhook) => webhook.types.join(", ") || "All" }],
+  create: { label: "New webhook", form: NewWebhook },
+  actions: [
+    { label: "Send a test event", icon: Send, run: sendTest },
+    editAction(EditWebhook),
+    removeAtOnce((id) => apiPath("webhooks/{webhook}", id)),
+  ],
+});
+
+function receives({ events, severity, audit, users }: Webhook): string {
+  return [events && `events from ${severity}`, audit && "audit log", users && "users"]
+    .filter(Boolean)
+    .join(", ");
+}
+
+function deliveryOf({ delivery }: Webhook): string {
+  return delivery.error || (delivery.deliveredAt ? day(delivery.deliveredAt) : "Nothing sent yet");
+}
+
+function sendTest(webhook: Webhook) {
+  return call(apiPath("webhooks/{webhook}:test", webhook.id), { method: "POST" }).then(
+    ({ answer }) => showToast("The test event was delivered", answer),
+    (refusal: unknown) => warn("The test event was not delivered", asProblem(refusal).detail),
+  );
+}
+
+function NewWebhook({ onClose }: Closes) {
+  const [secret] = useState(newSecret);
+  const [created, setCreated] = useState(false);
+  const form = useForm("CreateWebhookRequest");
+  const send = sender("POST", apiPath("webhooks"));
+  const action = usePost((body: CreateWebhookRequest, ...rest) => send({ ...body, secret }, ...rest), () => setCreated(true));
+  return created ? (
+    <Once
+      title="Events are sent"
+      secret={secret}
+      name="Copy secret"
+      text="The receiver uses this secret to verify signatures."
+      onClose={onClose}
+    />
+  ) : (
+    <FormDialog
+      scope="other"
+      title="New webhook"
+      submit="Create webhook"
+      form={form}
+      action={action}
+      onClose={onClose}
+    >
+      <WebhookFields placeholder="https://alerts.example.org/covey" />
+    </FormDialog>
+  );
+}
+
+function EditWebhook({ item, onClose }: Closes & { item: Webhook }) {
+  const form = useEditForm("UpdateWebhookRequest", item);
+  const edit = usePatch(item, apiPath("webhooks/{webhook}", item.id), onClose);
+  return (
+    <FormDialog
+      scope="other"
+      title={`Edit ${item.name}`}
+      submit="Save"
+      form={form}
+      action={edit}
+      onClose={onClose}
+    >
+      <WebhookFields placeholder={`Unchanged, at ${item.host}`} />
+    </FormDialog>
+  );
+}
+
+function WebhookFields({ placeholder }: { placeholder: string }) {
+  const form = useEnclosingForm<"UpdateWebhookRequest">();
+  return (
+    <>
+      <form.Text name="name" label="Name" />
+      <form.Text name="url" label="URL" placeholder={placeholder} help />
+      <form.Check name="events" label="Send the cluster's events" />
+      <form.Select name="severity" label="Lowest severity" />
+      <form.Check name="audit" label="Send the audit log" />
+      <form.Check name="users" label="Notify a shop or a bot about users" />
+    </>
+  );
+}
+
+function newSecret(): string {
+  const bytes = crypto.getRandomValues(new Uint8Array(32));
+  return `whsec_${btoa(String.fromCharCode(...bytes))}`;
+}
