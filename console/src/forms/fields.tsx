@@ -68,7 +68,7 @@ export interface Inputs<V extends FieldValues> {
   Checks<P extends FieldPath<V>>(props: ChecksProps<P, Item<FieldPathValue<V, P>>>): ReactNode;
   Switch(props: SwitchProps<FieldPath<V>>): ReactNode;
   Check(props: CheckProps<FieldPath<V>>): ReactNode;
-  /** Sends a value that has no input of its own. With `showsError`, the caller shows its refusal. */
+  /** Sends a value without an input of its own. With `showsError`, the caller shows its refusal. */
   Fixed<P extends FieldPath<V>>(props: FixedProps<P, FieldPathValue<V, P>>): ReactNode;
 }
 

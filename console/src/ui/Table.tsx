@@ -1,3 +1,6 @@
+// A click on a row is a shortcut. The keyboard uses the row's link.
+/* oxlint-disable jsx-a11y/click-events-have-key-events */
+/* oxlint-disable jsx-a11y/no-noninteractive-element-interactions */
 import type { MouseEvent, ReactNode } from "react";
 import { Link } from "react-router";
 import styles from "./Table.module.css";
@@ -6,7 +9,6 @@ import styles from "./Table.module.css";
 export function TableFrame(props: { label: string; children: ReactNode; footer?: ReactNode }) {
   return (
     <div className={styles["frame"]}>
-      {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- The keyboard uses the row's link. */}
       <table className={styles["table"]} aria-label={props.label} onClick={openRow}>
         {props.children}
       </table>

@@ -47,7 +47,8 @@ function Retire(
   props: Props & { what: string; action: string; field: string; using: number; effect: string },
 ) {
   const [all, setAll] = useState(false);
-  const filter = `imported.panel=${props.item.name.replaceAll(",", "\\,")}${all ? "" : `,imported.${props.field}=false`}`;
+  const unused = all ? "" : `,imported.${props.field}=false`;
+  const filter = `imported.panel=${props.item.name.replaceAll(",", "\\,")}${unused}`;
   return (
     <BulkDialog
       title={`Retire the ${props.what} of ${props.item.name}`}
@@ -107,7 +108,7 @@ export function DeletePanel({ item: panel, onClose }: Props) {
       onClose={onClose}
     >
       <Notice tone="warn">
-        The imported subscription URLs of {plural(panel.links, "user")} and the imported secrets of{" "}
+        The imported subscription URLs of {plural(panel.links, "user")} and the secrets of{" "}
         {plural(panel.secrets, "user")} stop working for good. Users, routes and inbounds stay.
       </Notice>
     </FormDialog>

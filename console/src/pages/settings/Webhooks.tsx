@@ -60,7 +60,10 @@ function NewWebhook({ onClose }: Closes) {
   const [created, setCreated] = useState(false);
   const form = useForm("CreateWebhookRequest");
   const send = sender("POST", apiPath("webhooks"));
-  const action = usePost((body: CreateWebhookRequest, ...rest) => send({ ...body, secret }, ...rest), () => setCreated(true));
+  const action = usePost(
+    (body: CreateWebhookRequest, id: string) => send({ ...body, secret }, id),
+    () => setCreated(true),
+  );
   return created ? (
     <Once
       title="Events are sent"

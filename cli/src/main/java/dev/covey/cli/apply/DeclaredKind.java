@@ -138,6 +138,11 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
         return word.equals("balancer") ? Api.Address.of(view).hasBalancer() : view.isObject();
     }
 
+    /** Returns whether each resource has all of its secret fields, although the API does not say that they are set. */
+    boolean alwaysHasSecrets() {
+        return word.equals("webhook");
+    }
+
     /** Returns whether the field is a URL that may itself be the credential. */
     boolean isSecretUrl(String field) {
         return word.equals("webhook") && field.equals(Api.CreateWebhookRequest.URL);

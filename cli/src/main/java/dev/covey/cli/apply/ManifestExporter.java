@@ -114,7 +114,7 @@ public final class ManifestExporter {
                 value.forEach(key ->
                         manifest.withObjectProperty(field).set(key.asString(), fromEnv(prefix + key.asString())));
             } else if (FieldRules.isSealed(field) || FieldRules.isSecret(field) || kind.isSecretUrl(field)) {
-                if (value.asBoolean(false) || schema.isRequired(field)) {
+                if (value.asBoolean(false) || schema.isRequired(field) || kind.alwaysHasSecrets()) {
                     manifest.set(field, fromEnv(prefix + field));
                 }
             } else if (!FieldComparison.isEmpty(value)) {

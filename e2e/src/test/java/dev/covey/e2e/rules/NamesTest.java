@@ -21,6 +21,7 @@ final class NamesTest {
             "Autoscaler",
             "Bytes",
             "Clock",
+            "Copyable",
             "Deadline",
             "Json",
             "Key",

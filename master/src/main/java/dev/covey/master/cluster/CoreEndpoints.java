@@ -209,7 +209,7 @@ final class CoreEndpoints {
         api.addService(_ -> new MetricsMirror(api.forwarder(), live.leadership(), live.metrics(), ids)
                 .start(machine.tasks())::cancel);
         api.everyMinute(new TimeSeriesSaver(
-                api.dependencies().state().store(), live.metrics().series(), machine.time())::run);
+                api.dependencies().state().store(), live.metrics().series(), machine.time()));
         var exporter = new MasterMetricsExporter(
                 reader, live, api.linkedClusters().cache(), api.requests(), products.ask(Product::metrics));
         api.add(new SystemEndpoints(reader, live, exporter, outside.packages(), () -> joinCommand.here(reader.local()))

@@ -40,7 +40,7 @@ public final class DispatchBuilder {
 
     /** Sets the items that many nodes get, such as VPN users. Only one product can have such items. */
     public void share(SharedAssignments items) {
-        if (shared != SharedAssignments.NONE) {
+        if (!shared.equals(SharedAssignments.NONE)) {
             throw new IllegalStateException("two products share assignments");
         }
         shared = items;

@@ -88,7 +88,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
                         executor, api.broker(), api.dependencies().machine().time())
                 .endpoints());
         api.add(new TrafficEndpoints(executor, history(api)).endpoints());
-        api.everyMinute(new TrafficCompactor(api.dependencies().state().store())::run);
+        api.everyMinute(new TrafficCompactor(api.dependencies().state().store()));
         api.add(new DeviceEndpoints(executor).endpoints());
         api.add(new ImportUploadEndpoints(executor, importer).endpoints());
         addSubscriptions(api);

@@ -84,6 +84,8 @@ final class DestinationFieldsTest {
         List<String> wrong = new ArrayList<>();
         try (ClaimCluster cluster = new ClaimCluster(directory)) {
             cluster.write("POST routes {'name': 'r'}");
+            cluster.write("POST webhooks {'name': 'x', 'url': 'https://a.example/', 'secret': 'whsec_%s'}"
+                    .formatted("A".repeat(32)));
             cluster.write("POST split-lists {'name': 'x', 'domains': ['a.example']}");
             cluster.write("POST inbounds {'name': 'x', 'node': 'master-1', 'port': 7000, 'masquerade': 'a.example'}");
             cluster.write("POST /v1/clusters {'name': 'own', 'image': 'web', 'flavor': 'small', 'port': 81}");

@@ -110,8 +110,7 @@ public final class AgentComponent implements AutoCloseable {
                 Optional.of(this::probe));
         connector = new MasterConnector(
                 links, book, dependencies, (code, why) -> end.accept(new Problem.Forbidden(code, why)));
-        manager.onWarnings(now -> report.warnings("master", now));
-        manager.onAlerts(now -> report.alerts("master", now));
+
         desired.onConfigRevision(stack.add(new ConfigFilesComponent(context, links, this::master, report))::onRevision);
 
         StepLoop saving = new StepLoop("session-storage", storage, context.clock());
@@ -140,14 +139,7 @@ public final class AgentComponent implements AutoCloseable {
         report.onChange(talking::wake);
         desired.onAnyChange(working::wake);
         time.onStep(working::wake);
-        desired.onChange(starting::wake);
-        desired.onPurposes(purposes -> {
-            products.setPurposes(purposes);
-            starting.wake();
-        });
-        products.startNeeded();
-        // The first report must have the whole capacity, or the masters would plan without this node.
-        report.capacity(capacity());
+        startProducts();
         startHostLoops();
         List.of(saving, working, starting, talking).forEach(StepLoop::start);
     }
@@ -199,6 +191,17 @@ public final class AgentComponent implements AutoCloseable {
         return connector.status().live() ? connector.status().master() : "";
     }
 
+    private void startProducts() throws IOException {
+        desired.onChange(starting::wake);
+        desired.onPurposes(purposes -> {
+            products.setPurposes(purposes);
+            starting.wake();
+        });
+        products.startNeeded();
+        // The first report must have the full capacity, or the masters would plan without this node.
+        report.capacity(capacity());
+    }
+
     private void startHostLoops() {
         var usage = new HostUsageMonitor(
                 desired, report, BridgeNames.ofNetworks(context.node().nodeId()));
@@ -209,6 +212,8 @@ public final class AgentComponent implements AutoCloseable {
     }
 
     private void monitor(NodeRoles manager) throws IOException {
+        manager.onWarnings(now -> report.warnings("master", now));
+        manager.onAlerts(now -> report.alerts("master", now));
         HostMonitor host = stack.add(new HostMonitor(context.directory().agent(), report, context.clock()));
         stack.add(new HealthServer(context.directory().healthSocket(), () -> health(host, manager), context.tasks()));
     }

@@ -73,15 +73,15 @@ final class VpnComponent implements AgentProduct {
         stack.add(new StepLoop("meter", meter, node.clock())).start();
 
         AcmeChallengeListener challenges = stack.add(AcmeChallengeListener.ofWorker(node, desired));
-        StepLoop answering = stack.add(new StepLoop(
+        StepLoop listening = stack.add(new StepLoop(
                 "challenges",
                 _ -> {
                     challenges.reconcile();
                     return Duration.ofHours(1);
                 },
                 node.clock()));
-        desired.onChange(answering::wake);
-        answering.start();
+        desired.onChange(listening::wake);
+        listening.start();
     }
 
     @Override

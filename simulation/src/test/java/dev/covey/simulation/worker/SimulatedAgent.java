@@ -157,13 +157,7 @@ public final class SimulatedAgent {
                     process.start("balancers", new LoadBalancerReconciler(desired, body.balancers(), report));
             desired.onChange(leading::wake);
             body.core().onChange(working::wake);
-            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, host, report);
-            reading.onChange(talking::wake);
-            process.start("meter", now -> {
-                Duration _ = host.step(now);
-                return reading.step(now);
-            });
-            meter = Optional.of(reading);
+            startMeter(new TrafficMeter(body.core(), journal, metrics, host, report), host, talking);
         }
     }
 
@@ -306,5 +300,14 @@ public final class SimulatedAgent {
     /** The epochs that it obeyed, in order. */
     public List<Epoch> obeyed() {
         return List.copyOf(obeyed);
+    }
+
+    private void startMeter(TrafficMeter reading, HostLoadSampler host, StepScheduler.StepHandle talking) {
+        reading.onChange(talking::wake);
+        process.start("meter", now -> {
+            Duration _ = host.step(now);
+            return reading.step(now);
+        });
+        meter = Optional.of(reading);
     }
 }

@@ -68,7 +68,7 @@ public final class WatchStreams implements EventStreamSource {
 
     /** Parses comma-separated plural kind names; {@code metrics} is left to the caller. */
     public static Set<Kind> kinds(String kindNames) {
-        Set<Kind> kinds = new TreeSet<>(Comparator.comparing(KindCatalog.ALL::indexOf));
+        Set<Kind> kinds = new TreeSet<>(Comparator.comparingInt(KindCatalog.ALL::indexOf));
         Arrays.stream(kindNames.split(","))
                 .filter(word -> !word.equals("metrics"))
                 .forEach(word -> kinds.add(kind(word)));

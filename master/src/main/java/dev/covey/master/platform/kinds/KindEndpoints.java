@@ -36,7 +36,7 @@ public final class KindEndpoints {
     private final ListHandler lists;
     private final BulkHandler bulk;
     private final Map<Kind, ResourceKind<?, ?>> declared =
-            new ConcurrentSkipListMap<>(Comparator.comparing(KindCatalog.ALL::indexOf));
+            new ConcurrentSkipListMap<>(Comparator.comparingInt(KindCatalog.ALL::indexOf));
     private final KindReferences references = new KindReferences(declared.values());
 
     /** Creates the one instance that a master needs. */

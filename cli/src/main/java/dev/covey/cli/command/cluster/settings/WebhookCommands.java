@@ -3,6 +3,7 @@ package dev.covey.cli.command.cluster.settings;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.SecretReader;
 import dev.covey.cli.command.WriteHook;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.json.Json;
@@ -11,6 +12,7 @@ import java.util.Base64;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,11 +31,18 @@ public final class WebhookCommands {
 
     /** Generates the signing secret of a new webhook unless one is given, and prints it once. */
     public static final class Create implements WriteHook {
+        @Option(
+                names = "--secret-stdin",
+                description = "Read the secret from standard input instead of generating one.")
+        boolean secretFromInput;
+
         private String note = "";
 
         @Override
         public void complete(GlobalOptions options, ObjectNode body) {
-            if (!body.has(Api.CreateWebhookRequest.SECRET)) {
+            if (secretFromInput) {
+                Api.CreateWebhookRequest.of(body).secret(SecretReader.fromInput());
+            } else if (!body.has(Api.CreateWebhookRequest.SECRET)) {
                 String secret = randomSecret();
                 Api.CreateWebhookRequest.of(body).secret(secret);
                 note = "\nMessages are signed with this secret, shown only here: " + secret;
