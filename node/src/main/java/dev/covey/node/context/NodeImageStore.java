@@ -2,6 +2,7 @@ package dev.covey.node.context;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
@@ -81,7 +82,11 @@ public final class NodeImageStore {
                         Set.of(digest),
                         (old, more) ->
                                 Stream.concat(old.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()));
-                return NodeImageStore.this.get(digest, bytes);
+                try {
+                    return NodeImageStore.this.get(digest, bytes);
+                } catch (TaskException e) {
+                    throw new InstanceException(e);
+                }
             }
 
             @Override
@@ -91,14 +96,14 @@ public final class NodeImageStore {
         };
     }
 
-    private Optional<Path> get(String digest, long bytes) throws InstanceException {
+    private Optional<Path> get(String digest, long bytes) throws TaskException {
         Optional<Path> here = blobs.find(digest);
         if (here.isPresent()) {
             return here;
         }
         String failure = failures.remove(digest);
         if (failure != null) {
-            throw new InstanceException("Cannot download its image: " + failure + ".");
+            throw new TaskException("Cannot download its image: " + failure + ".");
         }
         if (fetching.add(digest)) {
             tasks.execute(() -> fetch(digest, bytes));
@@ -158,7 +163,7 @@ public final class NodeImageStore {
                 if (image.complete()) {
                     Optional<Path> _ = get(image.digest(), image.bytes());
                 }
-            } catch (InstanceException e) {
+            } catch (TaskException e) {
                 LOG.warn("this master has no copy of an image yet: {}", e.getMessage());
             }
         }

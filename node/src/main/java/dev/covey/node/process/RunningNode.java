@@ -13,8 +13,9 @@ import java.util.concurrent.CountDownLatch;
 public interface RunningNode extends AutoCloseable {
 
     /** The longest that {@link #depart} takes. The node's systemd unit must allow more. */
-    Duration DEPARTURE_TIMEOUT =
-            PlannedDeparture.LONGEST_WAIT.plus(HostShutdown.TIMEOUT).plus(GuestComponent.LAST_REPLICATION);
+    static Duration departureTimeout() {
+        return PlannedDeparture.LONGEST_WAIT.plus(HostShutdown.TIMEOUT).plus(GuestComponent.LAST_REPLICATION);
+    }
 
     /** Starts the components that the node's roles require. */
     static RunningNode start(DataDirectory directory, NodeFile node, Path home) {
@@ -33,7 +34,7 @@ public interface RunningNode extends AutoCloseable {
     void stopCoreOnClose();
 
     /**
-     * Announces a planned absence to the masters before {@link #close}. Blocks for at most {@link #DEPARTURE_TIMEOUT}.
+     * Announces a planned absence to the masters before {@link #close}. Blocks for at most {@link #departureTimeout}.
      *
      * @param withMachine whether the machine reboots or powers off, so that its instances must move or shut down
      */
