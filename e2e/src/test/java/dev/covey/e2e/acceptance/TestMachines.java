@@ -276,7 +276,9 @@ public final class TestMachines {
 
     /** Like {@link #start}, and has the JVM write the name of each class that it loads to a file on the host. */
     public RunningProcess startLoggingClasses(LabHost host, String file, String arguments) {
-        String logging = "JAVA_TOOL_OPTIONS=-Xlog:class+load:file=%s:none ".formatted(file);
-        return begin(host, "node", "env " + command(logging + BuiltProgram.nodeEnvironment(), arguments));
+        String options = "COVEY_JAVA_OPTS='";
+        String logging = options + "-Xlog:class+load:file=%s:none ".formatted(file);
+        return begin(
+                host, "node", "env " + command(BuiltProgram.nodeEnvironment().replace(options, logging), arguments));
     }
 }
