@@ -277,7 +277,8 @@ public final class TestMachines {
     /** Like {@link #start}, and has the JVM write the name of each class that it loads to a file on the host. */
     public RunningProcess startLoggingClasses(LabHost host, String file, String arguments) {
         String options = "COVEY_JAVA_OPTS='";
-        String logging = options + "-Xlog:class+load:file=%s:none ".formatted(file);
+        // The class cache would map all of its classes at the start, whether the node uses them or not.
+        String logging = options + "-XX:AOTMode=off -Xlog:class+load:file=%s:none ".formatted(file);
         return begin(
                 host, "node", "env " + command(BuiltProgram.nodeEnvironment().replace(options, logging), arguments));
     }

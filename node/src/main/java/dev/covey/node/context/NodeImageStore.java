@@ -73,27 +73,35 @@ public final class NodeImageStore {
     }
 
     /** Returns the downloads as one component sees them; it discards only its own. */
-    public ImageFetcher fetcher(User user) {
-        return new ImageFetcher() {
-            @Override
-            public Optional<Path> get(String digest, long bytes) throws InstanceException {
-                needed.merge(
-                        user,
-                        Set.of(digest),
-                        (old, more) ->
-                                Stream.concat(old.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()));
-                try {
-                    return NodeImageStore.this.get(digest, bytes);
-                } catch (TaskException e) {
-                    throw new InstanceException(e);
-                }
-            }
+    public Downloads fetcher(User user) {
+        return new Downloads(user);
+    }
 
-            @Override
-            public void keepOnly(Set<String> digests) {
-                keep(user, digests);
+    /** The downloads of one component. It is a class of its own, so that a node without guests does not load it. */
+    public final class Downloads implements ImageFetcher {
+        private final User user;
+
+        private Downloads(User user) {
+            this.user = user;
+        }
+
+        @Override
+        public Optional<Path> get(String digest, long bytes) throws InstanceException {
+            needed.merge(
+                    user,
+                    Set.of(digest),
+                    (old, more) -> Stream.concat(old.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()));
+            try {
+                return NodeImageStore.this.get(digest, bytes);
+            } catch (TaskException e) {
+                throw new InstanceException(e);
             }
-        };
+        }
+
+        @Override
+        public void keepOnly(Set<String> digests) {
+            keep(user, digests);
+        }
     }
 
     private Optional<Path> get(String digest, long bytes) throws TaskException {
