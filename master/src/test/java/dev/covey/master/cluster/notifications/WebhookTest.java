@@ -192,4 +192,12 @@ final class WebhookTest {
         assertThat(fixture.store.view().list(Key.specPrefix(CoreKinds.WEBHOOK)))
                 .noneMatch(row -> new String(row.value(), StandardCharsets.UTF_8).contains("\"url\":\""));
     }
+
+    @Test
+    void aDryRunOfATestSendsNothing() {
+        root.post(ALL, settings());
+
+        assertThat(root.post(WEBHOOK + ":test?plan=true", "").text()).contains("A test event is sent.");
+        assertThat(taken).isEmpty();
+    }
 }
