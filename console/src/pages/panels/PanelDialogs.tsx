@@ -108,7 +108,7 @@ export function DeletePanel({ item: panel, onClose }: Props) {
       onClose={onClose}
     >
       <Notice tone="warn">
-        The imported subscription URLs of {plural(panel.links, "user")} and the secrets of{" "}
+        The imported URLs of {plural(panel.links, "user")} and the imported secrets of{" "}
         {plural(panel.secrets, "user")} stop working for good. Users, routes and inbounds stay.
       </Notice>
     </FormDialog>
