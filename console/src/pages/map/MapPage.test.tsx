@@ -34,7 +34,7 @@ test("a compromised server is removed with an operation", async ({ page, enter, 
   await page.getByRole("button", { name: "Remove…" }).click();
   const dialog = dialogOf(page);
   await page.getByLabel("It is compromised").click();
-  await expect(dialog).toContainText("subscription links that apps sent to it");
+  await expect(dialog).toContainText("subscription URLs that apps sent to it");
   await dialog.getByRole("button", { name: "Remove server" }).click();
   await expect(page.locator(".react-flow__node-worker")).toHaveCount(5);
   expect(JSON.stringify(await cluster.api("GET", "operations"))).toContain("node-compromised");

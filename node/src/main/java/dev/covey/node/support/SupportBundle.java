@@ -41,7 +41,7 @@ public record SupportBundle(DataDirectory directory, Supplier<ApiClient> api, Cl
 
     private static final List<String> RESOURCES = List.of("""
             nodes masters events operations certificates backups upgrade time firewall inbounds routes split-lists
-            instances instance-failures volumes pools backup-repositories networks loadbalancers domains
+            instances instance-failures volumes pools backup-repositories networks loadbalancers domains webhooks
             """.strip().split("\\s+"));
 
     /** Process lists leave out arguments, and the rule set the elements of sets, which may be users' addresses. */
