@@ -5261,8 +5261,8 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "apply": {"type":"boolean","required":true,"description":"Whether to import. Otherwise the report is a plan."},
     "name": {"type":"string","description":"The panel's name in Covey; default: the software's."},
     "nodes": {"type":"array","description":"The workers that get the inbounds; default: those of the last import, or the only one."},
-    "urls": {"type":"array","description":"Old links without their tokens; default: what the panel's settings say."},
-    "start": {"type":"boolean","description":"Whether the inbounds and old links are on; default: on after a first import, and otherwise unchanged."},
+    "urls": {"type":"array","description":"Imported subscription URLs without their tokens; default: what the panel's settings say."},
+    "start": {"type":"boolean","description":"Whether the inbounds and imported subscription URLs are on; default: on after a first import, and otherwise unchanged."},
     "anyVersion": {"type":"boolean","description":"Whether to read a version of the panel that Covey does not know."},
   },
   CreateImageRequest: {

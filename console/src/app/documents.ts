@@ -15,7 +15,7 @@ const GUIDES = new Map([
   ["networks", "docs/instances.md#connect-instances"],
   ["notifications", "docs/troubleshooting.md"],
   ["operations", "docs/troubleshooting.md#an-operation-has-failed"],
-  ["panels", "docs/old-links.md"],
+  ["panels", "docs/imported-subscriptions.md"],
   ["plans", "docs/plans.md"],
   ["routes", "docs/vpn.md#routes"],
   ["secrets", "docs/secrets.md"],

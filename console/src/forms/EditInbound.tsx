@@ -21,7 +21,7 @@ export default function EditInbound({ item, onClose }: { item: Inbound; onClose(
     <FormDialog
       scope="topology"
       title={`Edit ${item.name}`}
-      description={`${item.way} on ${item.nodeName}`}
+      description={`${item.stack} on ${item.nodeName}`}
       submit="Save"
       form={form}
       action={edit}

@@ -46,7 +46,7 @@ export function inbound(
     protocol: "vless",
     transport: "tcp",
     security: "reality",
-    way: "VLESS + Reality",
+    stack: "VLESS + Reality",
     legacy: false,
     path: "",
     cipher: "",

@@ -26,7 +26,7 @@ export function InboundPanel(props: { inbound: Inbound }) {
         <span>{inbound.name}</span>
         <State state={state} pill />
       </h2>
-      <p className={styles["sub"]}>{inbound.way}</p>
+      <p className={styles["sub"]}>{inbound.stack}</p>
       {why ? (
         <div className={styles["notices"]}>
           <Notice tone={state === "Failed" ? "bad" : state === "Unavailable" ? "warn" : "info"}>

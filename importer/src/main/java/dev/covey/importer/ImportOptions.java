@@ -11,8 +11,9 @@ import java.util.Optional;
  * @param name the panel's name in Covey
  * @param nodes the workers that get the inbounds; none for those of the last import, or else the only VPN worker
  * @param inbounds the panel's names of the inbounds to put on those workers; none for all
- * @param urls where old links are answered; none for what the panel's settings say
- * @param start whether inbounds and old links are on; if absent, a first import starts them and a later one leaves them
+ * @param urls where imported subscription URLs are answered; none for what the panel's settings say
+ * @param start whether inbounds and imported subscription URLs are on; if absent, a first import starts them and a
+ *     later one leaves them
  * @param plan whether to change nothing
  */
 public record ImportOptions(

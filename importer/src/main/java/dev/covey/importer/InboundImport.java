@@ -15,7 +15,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.ImportReport.ImportOutcome;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ final class InboundImport {
     private final List<ImportClient.Write> updates = new ArrayList<>();
 
     /** Where the users of one of the panel's inbounds go, with an entry for each worker that is to run it. */
-    record Target(String route, WayIn way, List<ImportEntry> copies) {
+    record Target(String route, ProtocolStack stack, List<ImportEntry> copies) {
         boolean isServed() {
             return copies.stream().anyMatch(copy -> copy.existed || copy.outcome == ImportOutcome.NEW);
         }
@@ -123,7 +123,7 @@ final class InboundImport {
                 skip(inbound, translator, obstacle.get());
             } else if (staysDeleted(inbound, routes)) {
                 skip(inbound, translator, "It was deleted in Covey, and stays deleted unless --inbound names it.");
-                targets.put(inbound.id(), new Target(routes.of(inbound), translator.way(), List.of()));
+                targets.put(inbound.id(), new Target(routes.of(inbound), translator.stack(), List.of()));
             } else {
                 String route = routes.of(inbound);
                 // A plan has not created the route.
@@ -133,7 +133,7 @@ final class InboundImport {
                         translator,
                         Json.object().put("route", client.plan() ? "" : route).put("enabled", enabled));
                 entries.addAll(copies);
-                targets.put(inbound.id(), new Target(route, translator.way(), copies));
+                targets.put(inbound.id(), new Target(route, translator.stack(), copies));
             }
         }
         if (!creations.isEmpty()) {

@@ -10,7 +10,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.model.net.SpecialNetworks;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.pki.x509.HostNames;
 import dev.covey.pki.x509.PemCodec;
 import java.security.cert.CertificateParsingException;
@@ -54,7 +54,7 @@ final class InboundTranslator {
         try {
             Optional<String> missing = missingFeature().map("Covey does not offer %s."::formatted);
             if (missing.isEmpty()) {
-                way();
+                stack();
             }
             return missing;
         } catch (ProblemException e) {
@@ -96,11 +96,11 @@ final class InboundTranslator {
                 .findFirst();
     }
 
-    WayIn way() {
-        return Json.read(wayFields(), WayIn.class);
+    ProtocolStack stack() {
+        return Json.read(stackFields(), ProtocolStack.class);
     }
 
-    private ObjectNode wayFields() {
+    private ObjectNode stackFields() {
         String path = switch (inbound.network()) {
             case "tcp" -> "";
             case "grpc" -> transport.path("serviceName").asString("");
@@ -121,7 +121,7 @@ final class InboundTranslator {
      */
     ObjectNode settings(String workerAddress, List<PanelInbound.Host> hosts, List<ImportNote> notes) {
         ObjectNode body =
-                wayFields().put("port", Integer.parseInt(port())).put("blockTorrents", inbound.blockTorrents());
+                stackFields().put("port", Integer.parseInt(port())).put("blockTorrents", inbound.blockTorrents());
         body.set(
                 "advertise",
                 array(hosts.stream()

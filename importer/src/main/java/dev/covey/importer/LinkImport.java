@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Creates or updates the resource {@code panel}, which answers the old links. */
+/** Creates or updates the resource {@code panel}, which answers the imported subscription URLs. */
 final class LinkImport {
     private static final Pattern UNKNOWN_HOST = Pattern.compile("(?<=://)\\*(?=[:/]|$)");
 

@@ -13,7 +13,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Switches the inbounds, their fallbacks and the old links of an imported panel on and off together. For one thread.
+ * Switches the inbounds, their fallbacks and the imported subscription URLs of an imported panel on and off together.
+ * For one thread.
  */
 public final class PanelSwitch {
     private final ImportClient client;

@@ -118,7 +118,7 @@ final class UserTranslator {
             String flow = secret.vision() ? VpnAccount.VISION : "";
             if (target == null) {
                 notes.add(ImportNote.dropped("One of the user's inbounds cannot come."));
-            } else if (!target.way().accepts(new VpnAccount(secret.value(), flow, secret.method()))) {
+            } else if (!target.stack().accepts(new VpnAccount(secret.value(), flow, secret.method()))) {
                 notes.add(ImportNote.dropped(
                         "A secret is not valid for its inbound. The app gets a new one at its next refresh."));
             } else if (!logins.add(List.of(secret.inbound(), secret.value()))) {
@@ -126,7 +126,7 @@ final class UserTranslator {
                         "An earlier user has the same secret, and is counted for it until this user's app refreshes."));
             } else {
                 ObjectNode fields = Json.object()
-                        .put("protocol", EnumNames.of(target.way().protocol()))
+                        .put("protocol", EnumNames.of(target.stack().protocol()))
                         .put("secret", secret.value())
                         .put("flow", flow)
                         .put("method", secret.method());

@@ -110,7 +110,7 @@ final class EtcdSupervisor {
         if (entry.getId() != own.memberId()) {
             LOG.info("admitted as a new member: copying the database from {}", leader.getLeader());
             stop();
-            directory.setDataAside();
+            directory.moveDataToBackup();
             local.mirror.invalidate();
             forgetCrashes();
             local.record.setMembership(

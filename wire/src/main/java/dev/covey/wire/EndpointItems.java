@@ -2,9 +2,9 @@ package dev.covey.wire;
 
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.vpn.InboundEndpoint;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.wire.v1.EndpointItem;
-import dev.covey.wire.v1.WayItem;
+import dev.covey.wire.v1.ProtocolStackItem;
 
 /** Converts ways and endpoints to their messages and back. Invalid messages are refused with a problem. */
 public final class EndpointItems {
@@ -12,13 +12,13 @@ public final class EndpointItems {
     private EndpointItems() {}
 
     /** Returns the message for a way. */
-    public static WayItem item(WayIn way) {
-        return WayItem.newBuilder()
-                .setProtocol(EnumNames.of(way.protocol()))
-                .setTransport(EnumNames.of(way.transport()))
-                .setSecurity(EnumNames.of(way.security()))
-                .setPath(way.path())
-                .setCipher(way.cipher())
+    public static ProtocolStackItem item(ProtocolStack stack) {
+        return ProtocolStackItem.newBuilder()
+                .setProtocol(EnumNames.of(stack.protocol()))
+                .setTransport(EnumNames.of(stack.transport()))
+                .setSecurity(EnumNames.of(stack.security()))
+                .setPath(stack.path())
+                .setCipher(stack.cipher())
                 .build();
     }
 
@@ -27,7 +27,7 @@ public final class EndpointItems {
         return EndpointItem.newBuilder()
                 .setHost(endpoint.host())
                 .setPort(endpoint.port())
-                .setWay(item(endpoint.way()))
+                .setStack(item(endpoint.stack()))
                 .setServerName(endpoint.serverName())
                 .setHttpHost(endpoint.httpHost())
                 .setPublicKey(endpoint.publicKey())
@@ -37,13 +37,13 @@ public final class EndpointItems {
     }
 
     /** Reads a way; the empty message is the default way. */
-    public static WayIn way(WayItem item) {
+    public static ProtocolStack stack(ProtocolStackItem item) {
         return item.getProtocol().isEmpty()
-                ? WayIn.DEFAULT
-                : new WayIn(
-                        EnumNames.parse("protocol", item.getProtocol(), WayIn.Protocol.class),
-                        EnumNames.parse("transport", item.getTransport(), WayIn.Transport.class),
-                        EnumNames.parse("security", item.getSecurity(), WayIn.Security.class),
+                ? ProtocolStack.DEFAULT
+                : new ProtocolStack(
+                        EnumNames.parse("protocol", item.getProtocol(), ProtocolStack.Protocol.class),
+                        EnumNames.parse("transport", item.getTransport(), ProtocolStack.Transport.class),
+                        EnumNames.parse("security", item.getSecurity(), ProtocolStack.Security.class),
                         item.getPath(),
                         item.getCipher());
     }
@@ -53,7 +53,7 @@ public final class EndpointItems {
         return new InboundEndpoint(
                 item.getHost(),
                 item.getPort(),
-                way(item.getWay()),
+                stack(item.getStack()),
                 item.getServerName(),
                 item.getHttpHost(),
                 item.getPublicKey(),

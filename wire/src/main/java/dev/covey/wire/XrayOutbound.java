@@ -3,8 +3,8 @@ package dev.covey.wire;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnAccount;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.X509Fingerprint;
 import java.util.Optional;
@@ -18,25 +18,25 @@ public final class XrayOutbound {
     /** Returns the outbound, without a tag. */
     public static ObjectNode of(InboundEndpoint to, VpnAccount account) {
         ObjectNode outbound =
-                Json.object().put("protocol", EnumNames.of(to.way().protocol()));
+                Json.object().put("protocol", EnumNames.of(to.stack().protocol()));
         ObjectNode settings = outbound.putObject("settings");
-        switch (to.way().protocol()) {
+        switch (to.stack().protocol()) {
             case VLESS -> user(settings, to, account).put("encryption", "none").put("flow", account.flow());
             case VMESS -> user(settings, to, account).put("security", "auto");
             case TROJAN -> server(settings, "servers", to).put("password", account.secret());
             case SHADOWSOCKS ->
                 server(settings, "servers", to).put("method", account.cipher()).put("password", to.password(account));
         }
-        ObjectNode stream = transport(to.way(), to.httpHost())
-                .put("security", EnumNames.of(to.way().security()));
-        switch (to.way().security()) {
+        ObjectNode stream = transport(to.stack(), to.httpHost())
+                .put("security", EnumNames.of(to.stack().security()));
+        switch (to.stack().security()) {
             case REALITY ->
                 handshake(stream, "realitySettings", to)
                         .put("publicKey", to.publicKey())
                         .put("shortId", to.shortId());
             case TLS -> {
                 ObjectNode tls = handshake(stream, "tlsSettings", to);
-                to.way().transport().alpn().forEach(tls.putArray("alpn")::add);
+                to.stack().transport().alpn().forEach(tls.putArray("alpn")::add);
                 pin(to).ifPresent(hash -> tls.put("pinnedPeerCertSha256", hash));
             }
             case NONE -> {}
@@ -49,15 +49,17 @@ public final class XrayOutbound {
      *
      * @param httpHost empty on a server, which then accepts any
      */
-    public static ObjectNode transport(WayIn way, String httpHost) {
-        String network = EnumNames.of(way.transport());
+    public static ObjectNode transport(ProtocolStack stack, String httpHost) {
+        String network = EnumNames.of(stack.transport());
         ObjectNode stream = Json.object().put("network", network);
-        switch (way.transport()) {
+        switch (stack.transport()) {
             case TCP -> {}
             case GRPC ->
-                stream.putObject("grpcSettings").put("serviceName", way.path()).put("authority", httpHost);
+                stream.putObject("grpcSettings")
+                        .put("serviceName", stack.path())
+                        .put("authority", httpHost);
             case XHTTP, WS, HTTPUPGRADE ->
-                stream.putObject(network + "Settings").put("path", way.path()).put("host", httpHost);
+                stream.putObject(network + "Settings").put("path", stack.path()).put("host", httpHost);
         }
         return stream;
     }

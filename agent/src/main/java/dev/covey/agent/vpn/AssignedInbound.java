@@ -24,7 +24,7 @@ record AssignedInbound(
     /** Returns whether another version of this inbound has the same accounts with the same credentials. */
     boolean admitsSameUsers(AssignedInbound other) {
         return route.equals(other.route)
-                && inbound.map(InboundConfig::way).equals(other.inbound.map(InboundConfig::way))
+                && inbound.map(InboundConfig::stack).equals(other.inbound.map(InboundConfig::stack))
                 && admitsUsers() == other.admitsUsers()
                 && probeCredential.equals(other.probeCredential)
                 && hopCredential().equals(other.hopCredential());

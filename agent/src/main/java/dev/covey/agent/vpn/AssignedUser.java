@@ -40,9 +40,9 @@ record AssignedUser(
         ImportedSecretItem secret = imported.get();
         var account = new VpnAccount(secret.getSecret(), secret.getFlow(), secret.getMethod());
         return inbound.inbound()
-                .map(InboundConfig::way)
-                .filter(way -> EnumNames.of(way.protocol()).equals(secret.getProtocol()) && way.accepts(account))
-                .map(way -> way.credential(account));
+                .map(InboundConfig::stack)
+                .filter(stack -> EnumNames.of(stack.protocol()).equals(secret.getProtocol()) && stack.accepts(account))
+                .map(stack -> stack.credential(account));
     }
 
     boolean mayUse(String route) {

@@ -7,7 +7,7 @@ import dev.covey.master.platform.server.ListenerPolicy;
 import dev.covey.master.platform.server.ListenerSet;
 import dev.covey.master.vpn.listeners.LocalPanels;
 import dev.covey.master.vpn.listeners.SubscriptionListener;
-import dev.covey.master.vpn.subscription.OldLinkListeners;
+import dev.covey.master.vpn.subscription.ImportedUrlListeners;
 import dev.covey.master.vpn.subscription.SubscriptionRoute;
 import dev.covey.model.net.HostPort;
 import dev.covey.runtime.task.TaskRunner;
@@ -24,16 +24,16 @@ final class SubscriptionPorts implements ApiService {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final SubscriptionListener subscriptionPort;
-    private final OldLinkListeners panelPorts;
+    private final ImportedUrlListeners panelPorts;
     private final TaskRunner.Cancel checks;
 
     SubscriptionPorts(ApiBuilder api, SubscriptionRoute route, PublicListen listen) {
         String self = api.dependencies().self();
         Clock clock = api.dependencies().machine().clock();
         TaskRunner tasks = api.dependencies().machine().tasks();
-        var terse =
-                listen.with(route.oldLinks()::certificate).with(0, ListenerPolicy.terse(api.access()::trustedProxies));
-        panelPorts = new OldLinkListeners(
+        var terse = listen.with(route.importedUrls()::certificate)
+                .with(0, ListenerPolicy.terse(api.access()::trustedProxies));
+        panelPorts = new ImportedUrlListeners(
                 new LocalPanels(api.reader()::local, self, api.seals()::open), route, terse, clock, tasks);
         Function<HostPort, EmbeddedHttpServer> open = at -> EmbeddedHttpServer.start(
                 terse.with(at.port(), terse.policy()), api.requests().around(route::onOwnPort), clock, tasks);

@@ -4,7 +4,7 @@ import dev.covey.master.cluster.firewall.rules.AutomaticRules;
 import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.cluster.membership.PublicPorts;
 import dev.covey.master.vpn.inbounds.InboundWorkload;
-import dev.covey.master.vpn.listeners.OldLinkPlanner;
+import dev.covey.master.vpn.listeners.ImportedUrlPlanner;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.claims.SharedPorts;
@@ -47,7 +47,7 @@ public record VpnPorts() implements FirewallSource, PublicPorts {
                                 "VPN inbounds",
                                 own.stream()
                                         .filter(inbound ->
-                                                inbound.settings().way().usesUdpPort())
+                                                inbound.settings().stack().usesUdpPort())
                                         .map(InboundSpec::port)
                                         .toList()),
                         AutomaticRules.tcp("ACME challenges for inbounds", portIf(orders, SharedPorts.HTTP)),
@@ -60,7 +60,8 @@ public record VpnPorts() implements FirewallSource, PublicPorts {
                                 "Subscription port",
                                 portIf(exposure.needsSubscriptionPort(node.spec()), exposure.subscriptionPort())),
                         AutomaticRules.tcp(
-                                "Old links of imported panels", new OldLinkPlanner(resources, node).publicPorts()))
+                                "Imported subscription URLs of imported panels",
+                                new ImportedUrlPlanner(resources, node).publicPorts()))
                 .filter(rule -> rule.getPortsCount() > 0)
                 .toList();
     }
@@ -79,7 +80,7 @@ public record VpnPorts() implements FirewallSource, PublicPorts {
                         .map(inbound -> new OpenPort(
                                 inbound.spec().node(), inbound.spec().port(), "", false)),
                 resources.list(CoreKinds.NODE).stream()
-                        .flatMap(node -> new OldLinkPlanner(resources, node)
+                        .flatMap(node -> new ImportedUrlPlanner(resources, node)
                                 .publicPorts().stream().map(port -> new OpenPort(node.id(), port, "", false))));
     }
 

@@ -46,7 +46,7 @@ import dev.covey.master.vpn.split.SplitListController;
 import dev.covey.master.vpn.split.SplitListDownload;
 import dev.covey.master.vpn.split.SplitListKind;
 import dev.covey.master.vpn.subscription.AccountDetailsLoader;
-import dev.covey.master.vpn.subscription.OldLinkTable;
+import dev.covey.master.vpn.subscription.ImportedUrlTable;
 import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
 import dev.covey.master.vpn.subscription.SubscriptionResponse;
 import dev.covey.master.vpn.subscription.SubscriptionRoute;
@@ -106,19 +106,21 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
                         state.metrics(), machine.clock(), api.dependencies().self()),
                 new AccountDetailsLoader(devices::register, history(api)));
         var linkUses = new LinkUseRecorder(api.executor(), api.forwarder(), machine.tasks(), api.ids());
-        subscriptions.onOldLink(linkUses::used);
+        subscriptions.onImportedUrl(linkUses::used);
         api.add(new UserLinkEndpoints(api.executor(), subscriptions, machine.time()).endpoints());
         api.add(List.of(devices.endpoint(), linkUses.endpoint()));
         api.add(new SubscriptionEndpoint(subscriptions).endpoints());
         api.add(new SubscriptionRelayEndpoints(api.reader(), subscriptions).endpoints());
 
-        var route = new SubscriptionRoute(api.access()::publishedPaths, new OldLinkTable(machine.clock()), request -> {
-            // Only an up-to-date master may say that a subscription does not exist.
-            SubscriptionResponse answer = api.reader()
-                    .confirmingDenial(() -> subscriptions.answer(request), response -> response.status() == 404);
-            api.requests().countSubscription(answer.status());
-            return answer;
-        });
+        var route =
+                new SubscriptionRoute(api.access()::publishedPaths, new ImportedUrlTable(machine.clock()), request -> {
+                    // Only an up-to-date master may say that a subscription does not exist.
+                    SubscriptionResponse answer = api.reader()
+                            .confirmingDenial(
+                                    () -> subscriptions.answer(request), response -> response.status() == 404);
+                    api.requests().countSubscription(answer.status());
+                    return answer;
+                });
         api.addPublicPages(route::onHttpsPort);
         api.addService(listen -> new SubscriptionPorts(api, route, listen));
     }

@@ -160,7 +160,7 @@ final class DerivedCommandsTest {
                 .contains("on node 'master-1', port 8446.", "can now reach 10.20.0.0/16, 10.30.0.0/16")
                 .doesNotContain("refresh");
         assertThat(lines("inbound list").getFirst())
-                .isEqualTo("NAME NODE HOPS PORT ROUTE WAY MASQUERADE STATE ONLINE WHY");
+                .isEqualTo("NAME NODE HOPS PORT ROUTE PROTOCOL MASQUERADE STATE ONLINE WHY");
         assertThat(covey("inbound update front --no-probes")).doesNotContain("refresh");
         assertThat(lines("inbound show front")).contains("Route europe", "BitTorrent blocked", "Probes off");
 
@@ -173,7 +173,7 @@ final class DerivedCommandsTest {
     }
 
     @Test
-    void waysInAreChosenWithOptions() {
+    void protocolsAndTransportsAreChosenWithOptions() {
         covey("route create europe");
         covey(INBOUND + " --route europe --no-enabled");
         assertThat(covey("route add-fallback europe")).contains("has a fallback");

@@ -10,10 +10,12 @@ public enum ClaimUse {
     /** A node's HTTPS port, with the console and the API. */
     CONSOLE,
     SUBSCRIPTIONS,
-    /** The old links of an imported panel over TLS, which other listeners pass on by their server name. */
-    OLD_LINKS,
+    /**
+     * The imported subscription URLs of an imported panel over TLS, which other listeners pass on by their server name.
+     */
+    IMPORTED_URLS,
     /** Nothing can pass these on, and on port 80 the default site would get their tokens. */
-    PLAIN_OLD_LINKS,
+    PLAIN_IMPORTED_URLS,
     INBOUND,
     /** An inbound on port 443 that passes visitors on to the sites. */
     SITE_INBOUND,
@@ -46,9 +48,11 @@ public enum ClaimUse {
     /** Inbounds and domains have further rules for how they share, which their own checks apply. */
     private Set<ClaimUse> tolerated() {
         return switch (this) {
-            case OLD_LINKS ->
-                EnumSet.of(OLD_LINKS, PLAIN_OLD_LINKS, CONSOLE, SUBSCRIPTIONS, INBOUND, SITE_INBOUND, HOP, SITES);
-            case PLAIN_OLD_LINKS -> EnumSet.of(PLAIN_OLD_LINKS, CONSOLE, SUBSCRIPTIONS, INBOUND, SITE_INBOUND, HOP);
+            case IMPORTED_URLS ->
+                EnumSet.of(
+                        IMPORTED_URLS, PLAIN_IMPORTED_URLS, CONSOLE, SUBSCRIPTIONS, INBOUND, SITE_INBOUND, HOP, SITES);
+            case PLAIN_IMPORTED_URLS ->
+                EnumSet.of(PLAIN_IMPORTED_URLS, CONSOLE, SUBSCRIPTIONS, INBOUND, SITE_INBOUND, HOP);
             case INBOUND -> EnumSet.of(INBOUND, SITE_INBOUND);
             case SITE_INBOUND -> EnumSet.of(SITE_INBOUND, SITES);
             case MASQUERADE -> EnumSet.complementOf(EnumSet.of(RESERVED, CONSOLE));

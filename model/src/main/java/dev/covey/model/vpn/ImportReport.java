@@ -8,8 +8,8 @@ import java.util.List;
  *
  * @param name The panel's name in Covey.
  * @param planned Whether it is only a plan, so that nothing was changed.
- * @param started Whether the inbounds and old links are switched on.
- * @param urls Where old links are answered.
+ * @param started Whether the inbounds and imported subscription URLs are switched on.
+ * @param urls Where imported subscription URLs are answered.
  * @param files Every file that was read.
  * @param notes What differs from the panel, apart from the inbounds' notes.
  * @param users Those with notes first.

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param downBytes likewise
  * @param digests one for each setting and device as it was last imported, by which the next import finds what the panel
  *     changed
- * @param link the sealed identity that old links name
+ * @param link the sealed identity that imported subscription URLs name
  */
 @Copyable
 public record ImportedAccount(
@@ -30,7 +30,7 @@ public record ImportedAccount(
         static final Part RETIRED = new Part(Optional.empty(), 0, 0);
     }
 
-    /** Returns a copy whose old links are refused for good. */
+    /** Returns a copy whose imported subscription URLs are refused for good. */
     public ImportedAccount withoutLink() {
         return withLink(Part.RETIRED);
     }

@@ -18,7 +18,7 @@ import java.util.List;
 public record InboundEndpoint(
         String host,
         int port,
-        WayIn way,
+        ProtocolStack stack,
         String serverName,
         String httpHost,
         String publicKey,
@@ -30,7 +30,7 @@ public record InboundEndpoint(
 
     /** Creates an endpoint for VLESS over TCP with Reality. */
     public InboundEndpoint(String host, int port, String serverName, String publicKey, String shortId) {
-        this(host, port, WayIn.DEFAULT, serverName, "", publicKey, shortId, "");
+        this(host, port, ProtocolStack.DEFAULT, serverName, "", publicKey, shortId, "");
     }
 
     /** Returns the endpoints that users get: the advertised ones, or else the one at the worker's address. */
@@ -40,7 +40,8 @@ public record InboundEndpoint(
             return List.of(of(own(worker, inbound), inbound, selfSigned));
         }
         // A certificate that the operator has signed is usually for a CDN, which cannot carry plain TCP.
-        boolean relayed = inbound.settings().selfSigned() || inbound.settings().transport() == WayIn.Transport.TCP;
+        boolean relayed =
+                inbound.settings().selfSigned() || inbound.settings().transport() == ProtocolStack.Transport.TCP;
         return inbound.settings().advertise().stream()
                 .map(text -> AdvertisedAddress.parse(text, inbound.port()))
                 .map(to -> of(
@@ -60,7 +61,7 @@ public record InboundEndpoint(
     }
 
     private static InboundEndpoint of(AdvertisedAddress to, InboundSpec inbound, boolean pinned) {
-        WayIn way = inbound.settings().way();
+        ProtocolStack stack = inbound.settings().stack();
         String name = to.serverName().isEmpty()
                 ? inbound.settings().acceptedNames().stream()
                         .findFirst()
@@ -70,9 +71,12 @@ public record InboundEndpoint(
         return new InboundEndpoint(
                 to.at().host(),
                 to.at().port(),
-                to.tls() ? new WayIn(way.protocol(), way.transport(), WayIn.Security.TLS, way.path(), "") : way,
+                to.tls()
+                        ? new ProtocolStack(
+                                stack.protocol(), stack.transport(), ProtocolStack.Security.TLS, stack.path(), "")
+                        : stack,
                 name,
-                way.transport() == WayIn.Transport.TCP ? "" : httpHost,
+                stack.transport() == ProtocolStack.Transport.TCP ? "" : httpHost,
                 inbound.publicKey(),
                 inbound.shortIds().stream().findFirst().orElse(""),
                 inbound.certificate()
@@ -83,12 +87,12 @@ public record InboundEndpoint(
 
     /** Returns the same inbound at another address of its node. */
     public InboundEndpoint at(String other) {
-        return new InboundEndpoint(other, port, way, serverName, httpHost, publicKey, shortId, pinnedCertificate);
+        return new InboundEndpoint(other, port, stack, serverName, httpHost, publicKey, shortId, pinnedCertificate);
     }
 
     /** Returns what a client logs in with. Shadowsocks 2022 puts the server's key before the user's (SIP023). */
     public String password(VpnAccount account) {
-        return way.keyBytes() > 0 ? publicKey + ":" + account.secret() : account.secret();
+        return stack.keyBytes() > 0 ? publicKey + ":" + account.secret() : account.secret();
     }
 
     /** The host as it stands in a URL: IPv6 addresses in brackets (RFC 3986, 3.2.2). */
@@ -98,6 +102,6 @@ public record InboundEndpoint(
 
     @Override
     public String toString() {
-        return way.title() + " at " + inUrl(host) + ":" + port;
+        return stack.title() + " at " + inUrl(host) + ":" + port;
     }
 }

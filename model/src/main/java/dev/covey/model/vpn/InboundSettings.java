@@ -79,11 +79,11 @@ public record InboundSettings(
         @Setting(byDefault = "false") boolean ownSite,
         @Setting(byDefault = "0", min = 0, max = 65535) int localPort,
         @Setting(byDefault = "false") boolean proxyProtocol,
-        @Setting(fixed = true, byDefault = "\"vless\"") WayIn.Protocol protocol,
-        @Setting(fixed = true, byDefault = "\"tcp\"") WayIn.Transport transport,
+        @Setting(fixed = true, byDefault = "\"vless\"") ProtocolStack.Protocol protocol,
+        @Setting(fixed = true, byDefault = "\"tcp\"") ProtocolStack.Transport transport,
 
         @Setting(fixed = true, computed = true, byDefault = "\"reality\"")
-        WayIn.Security security,
+        ProtocolStack.Security security,
 
         @Setting(computed = true, byDefault = "\"\"") String path,
 
@@ -168,9 +168,9 @@ public record InboundSettings(
                 false,
                 0,
                 false,
-                WayIn.Protocol.VLESS,
-                WayIn.Transport.TCP,
-                WayIn.Security.REALITY,
+                ProtocolStack.Protocol.VLESS,
+                ProtocolStack.Transport.TCP,
+                ProtocolStack.Security.REALITY,
                 "",
                 "",
                 List.of(),
@@ -199,15 +199,15 @@ public record InboundSettings(
     public InboundSettings {
         FieldChecks.port("port", port);
         split.checkList(splitList);
-        WayIn way = new WayIn(protocol, transport, security, path, cipher);
+        ProtocolStack stack = new ProtocolStack(protocol, transport, security, path, cipher);
         serverNames = serverNames.stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .distinct()
                 .toList();
         advertise = List.copyOf(advertise);
         checkNames(security, masquerade, serverNames);
-        checkAdvertised(advertise, way, acceptedNames(serverNames, masquerade));
-        boolean reality = security == WayIn.Security.REALITY;
+        checkAdvertised(advertise, stack, acceptedNames(serverNames, masquerade));
+        boolean reality = security == ProtocolStack.Security.REALITY;
         FieldChecks.require(
                 reality
                         || !(ownSite
@@ -217,7 +217,8 @@ public record InboundSettings(
                 "security",
                 "must be reality for an own site, a local port, a private key or short ids.");
         FieldChecks.require(
-                security == WayIn.Security.TLS || !(selfSigned || certificate.isPresent() || !acmeDirectory.isEmpty()),
+                security == ProtocolStack.Security.TLS
+                        || !(selfSigned || certificate.isPresent() || !acmeDirectory.isEmpty()),
                 "security",
                 "must be tls for a certificate.");
         FieldChecks.require(
@@ -225,7 +226,7 @@ public record InboundSettings(
         FieldChecks.require(
                 acmeDirectory.matches("|(https|acme)://[!-~]{2,240}"), "acmeDirectory", "must be an https URL.");
         FieldChecks.require(
-                serverKey.map(String::strip).map(way::acceptsKey).orElse(true),
+                serverKey.map(String::strip).map(stack::acceptsKey).orElse(true),
                 "serverKey",
                 "must be base64 of 16 bytes for 2022-blake3-aes-128-gcm, or of 32 for 2022-blake3-aes-256-gcm.");
         FieldChecks.require(enabled || !ownSite, "enabled", "cannot be off while it passes visitors on to sites.");
@@ -250,14 +251,14 @@ public record InboundSettings(
                 "must be from 1 minute to 7 days, or 0 for no log.");
     }
 
-    private static void checkNames(WayIn.Security security, String masquerade, List<String> names) {
+    private static void checkNames(ProtocolStack.Security security, String masquerade, List<String> names) {
         FieldChecks.maxCount("serverNames", names.size(), 64);
         names.forEach(name -> FieldChecks.host("serverNames", name));
-        if (security == WayIn.Security.REALITY) {
+        if (security == ProtocolStack.Security.REALITY) {
             FieldChecks.require(!masquerade.isEmpty(), "masquerade", "is required.");
             HostPort.parse("masquerade", masquerade, 443);
         } else {
-            boolean tls = security == WayIn.Security.TLS;
+            boolean tls = security == ProtocolStack.Security.TLS;
             FieldChecks.require(masquerade.isEmpty(), "masquerade", "is only for Reality.");
             FieldChecks.require(
                     names.isEmpty() != tls, "serverNames", tls ? "is required for TLS." : "needs TLS or Reality.");
@@ -284,13 +285,13 @@ public record InboundSettings(
                 "must name one site for all hops, or one for each.");
     }
 
-    private static void checkAdvertised(List<String> addresses, WayIn way, List<String> names) {
+    private static void checkAdvertised(List<String> addresses, ProtocolStack stack, List<String> names) {
         FieldChecks.maxCount("advertise", addresses.size(), 32);
-        boolean reality = way.security() == WayIn.Security.REALITY;
+        boolean reality = stack.security() == ProtocolStack.Security.REALITY;
         for (String text : addresses) {
             AdvertisedAddress address = AdvertisedAddress.parse(text, 443);
             FieldChecks.require(
-                    !address.tls() || !(reality || way.usesUdpPort()),
+                    !address.tls() || !(reality || stack.usesUdpPort()),
                     "advertise",
                     "cannot add TLS to Reality or Shadowsocks.");
             FieldChecks.require(
@@ -306,8 +307,8 @@ public record InboundSettings(
     }
 
     /** How apps talk to it. */
-    public WayIn way() {
-        return new WayIn(protocol, transport, security, path, cipher);
+    public ProtocolStack stack() {
+        return new ProtocolStack(protocol, transport, security, path, cipher);
     }
 
     /** The server names that it answers to; none without TLS or Reality. */

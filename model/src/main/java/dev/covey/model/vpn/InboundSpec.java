@@ -55,7 +55,7 @@ public record InboundSpec(
         if (!settings.route().isEmpty()) {
             FieldChecks.id("route", settings.route());
         }
-        boolean reality = settings.security() == WayIn.Security.REALITY;
+        boolean reality = settings.security() == ProtocolStack.Security.REALITY;
         FieldChecks.text("publicKey", publicKey, reality ? 43 : 0, reality ? 43 : 44);
         shortIds = List.copyOf(shortIds);
         FieldChecks.range("shortIds", shortIds.size(), reality ? 1 : 0, 64);
@@ -139,14 +139,14 @@ public record InboundSpec(
                                 .anyMatch(other -> other.node().equals(node()) && other.settings.ownSite()));
         List<Claim> claims = new ArrayList<>();
         claims.add(owner.port(node(), port(), sharesSites ? ClaimUse.SITE_INBOUND : ClaimUse.INBOUND));
-        if (settings.way().usesUdpPort()) {
+        if (settings.stack().usesUdpPort()) {
             claims.add(owner.udpPort(node(), port(), ClaimUse.INBOUND));
         }
         if (settings.ownSite()) {
             claims.add(owner.part("the sites behind").port(node(), SharedPorts.HTTP, ClaimUse.SITES));
         }
         hops.forEach(hop -> claims.add(owner.part("a hop of").port(hop.node(), hop.port(), ClaimUse.HOP)));
-        if (settings.security() == WayIn.Security.REALITY && !settings.ownSite()) {
+        if (settings.security() == ProtocolStack.Security.REALITY && !settings.ownSite()) {
             HostPort site = settings.localPort() == 0 ? site() : new HostPort("localhost", settings.localPort());
             masqueradeClaims(owner, node(), site, others).forEach(claims::add);
         }

@@ -72,10 +72,10 @@ public record PanelSpec(
     @Override
     public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
 
-        Claim.Owner owner = Claim.Owner.of(self).part("the old links of");
+        Claim.Owner owner = Claim.Owner.of(self).part("the imported subscription URLs of");
         List<Claim> claims = new ArrayList<>();
         for (PanelUrl url : addresses()) {
-            ClaimUse use = url.tls() ? ClaimUse.OLD_LINKS : ClaimUse.PLAIN_OLD_LINKS;
+            ClaimUse use = url.tls() ? ClaimUse.IMPORTED_URLS : ClaimUse.PLAIN_IMPORTED_URLS;
             // The panel itself may still run.
             others.list(CoreKinds.NODE).stream()
                     .filter(this::answeredBy)

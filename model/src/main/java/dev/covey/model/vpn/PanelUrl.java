@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An address under which another VPN panel served subscriptions. An old link is this URL, a slash and a token.
+ * An address under which another VPN panel served subscriptions. An imported subscription URL is this URL, a slash and
+ * a token.
  *
  * @param host in lower case; {@code *} stands for any text within one label
  * @param path its segments; empty for the root

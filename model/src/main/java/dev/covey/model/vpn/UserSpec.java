@@ -61,7 +61,10 @@ public record UserSpec(
         return withUsedOffsetBytes(bytes);
     }
 
-    /** Returns a copy with new secrets. They end the imported secrets, and a new link ends the old links. */
+    /**
+     * Returns a copy with new secrets. They end the imported secrets, and a new link ends the imported subscription
+     * URLs.
+     */
     public UserSpec withSecrets(SealedSecret newCredential, SealedSecret newSubscription, String newHash) {
         Optional<ImportedAccount> kept = imported.map(ImportedAccount::withoutSecrets)
                 .map(account -> newHash.equals(subscriptionHash) ? account : account.withoutLink());

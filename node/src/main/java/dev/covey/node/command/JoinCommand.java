@@ -86,7 +86,7 @@ class JoinCommand implements Runnable {
         }
         if (leaveCurrent && directory.inUse()) {
             directory.lock().close(); // refuses while a node runs from it
-            connection.output().note("The previous node's data is kept in " + directory.moveAside());
+            connection.output().note("The previous node's data is kept in " + directory.moveToBackup());
         }
         if (directory.unfinished() && !directory.isRetired()) {
             connection.output().note("Resuming an interrupted join.");

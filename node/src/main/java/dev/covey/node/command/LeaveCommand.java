@@ -68,7 +68,7 @@ final class LeaveCommand implements Runnable {
         if (keepData) {
             NodeRetirement.stopWorkloads(directory, node);
             SecretFile.delete(directory.keepData());
-            connection.output().note("Its data, with its keys, is kept in " + directory.moveAside() + ".");
+            connection.output().note("Its data, with its keys, is kept in " + directory.moveToBackup() + ".");
         } else {
             NodeRetirement.deleteWorkloads(directory, node);
             directory.erase();

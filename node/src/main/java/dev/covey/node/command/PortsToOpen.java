@@ -19,7 +19,7 @@ record PortsToOpen(SortedSet<Integer> tcp, SortedSet<Integer> udp) {
         PortsToOpen ports = new PortsToOpen(new TreeSet<>(own), new TreeSet<>());
         ports.tcp.remove(0);
         inbounds.forEach(inbound -> ports.addInbound(node, inbound));
-        panels.forEach(panel -> ports.addOldLinks(node, panel));
+        panels.forEach(panel -> ports.addImportedUrls(node, panel));
         return ports;
     }
 
@@ -36,7 +36,7 @@ record PortsToOpen(SortedSet<Integer> tcp, SortedSet<Integer> udp) {
         }
     }
 
-    private void addOldLinks(String node, Api.Panel panel) {
+    private void addImportedUrls(String node, Api.Panel panel) {
         if (panel.enabled() && panel.nodes().contains(node)) {
             panel.urls().stream()
                     .map(PanelUrl::parse)

@@ -347,7 +347,7 @@ public final class DataDirectory {
     }
 
     /** Moves the whole directory aside, to a name that says which cluster it belonged to. */
-    public Path moveAside() {
+    public Path moveToBackup() {
         stopDaemons();
         ManagedDaemon.stopAll(guests());
         firewall().remove();

@@ -4,8 +4,8 @@ import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.server.ListenerPolicy;
 import dev.covey.master.platform.server.ListenerSet;
-import dev.covey.master.vpn.subscription.OldLinkListeners;
-import dev.covey.master.vpn.subscription.OldLinkTable;
+import dev.covey.master.vpn.subscription.ImportedUrlListeners;
+import dev.covey.master.vpn.subscription.ImportedUrlTable;
 import dev.covey.master.vpn.subscription.SubscriptionRoute;
 import dev.covey.master.vpn.subscription.relay.ProfileCache;
 import dev.covey.master.vpn.subscription.relay.SubscriptionRelay;
@@ -50,7 +50,7 @@ public final class WorkerHttpsPort implements AutoCloseable {
     private final HttpsMasterChannel masters;
     private final boolean formerMaster;
     private final ListenerSet listeners;
-    private final OldLinkListeners oldLinks;
+    private final ImportedUrlListeners importedUrls;
     private volatile List<CidrBlock> proxies = List.of();
     private volatile List<String> warnings = List.of();
 
@@ -62,7 +62,7 @@ public final class WorkerHttpsPort implements AutoCloseable {
         var relay = new SubscriptionRelay(masters, cache(context));
         var certificates = new WorkerCertificates(context, masters);
         var subscriptions = new SubscriptionRoute(
-                () -> agent.subscriptions().getPathsList(), new OldLinkTable(context.clock()), relay::answer);
+                () -> agent.subscriptions().getPathsList(), new ImportedUrlTable(context.clock()), relay::answer);
         var routes = new WorkerRoutes(
                 subscriptions, new WorkerHealthEndpoints(context, agent)::answer, new MasterReferral(masters));
         SSLContext tls = TlsContexts.context(
@@ -72,7 +72,7 @@ public final class WorkerHttpsPort implements AutoCloseable {
                                 context.store()::everTrusted,
                                 new ReloadingKeyManager.Strangers(
                                         certificates.shown(), certificates.shown(), _ -> false)),
-                        subscriptions.oldLinks()::certificate),
+                        subscriptions.importedUrls()::certificate),
                 HttpsTrustManager.ofServers(context.store()::authorities, context.clock()));
         ListenerPolicy policy = ListenerPolicy.terse(() -> proxies);
         this.formerMaster = Files.exists(formerMasterFile(context));
@@ -84,7 +84,7 @@ public final class WorkerHttpsPort implements AutoCloseable {
                         context.clock(),
                         context.tasks()),
                 context.clock());
-        this.oldLinks = new OldLinkListeners(
+        this.importedUrls = new ImportedUrlListeners(
                 () -> agent.subscriptions().getPanelsList(),
                 subscriptions,
                 new EmbeddedHttpServer.Listen(context.node().listen(), 0, Optional.of(tls), HttpLimits.PUBLIC, policy),
@@ -101,7 +101,7 @@ public final class WorkerHttpsPort implements AutoCloseable {
         cache(context).clear();
     }
 
-    /** Records for good that users may hold links to this node. */
+    /** Records for good that users may have subscription URLs that name this node. */
     public static void markFormerMaster(NodeContext context) {
         SecretFile.write(formerMasterFile(context), "Subscription links may name this node.\n");
     }
@@ -131,7 +131,7 @@ public final class WorkerHttpsPort implements AutoCloseable {
         if (!named || !context.node().localEndpoint(port()).host().equals(LOOPBACK)) {
             wanted.add(new HostPort(LOOPBACK, port()));
         }
-        oldLinks.reconcile();
+        importedUrls.reconcile();
         listeners.reconcile(wanted);
         warnings = forUsers.stream()
                 .flatMap(address -> listeners.warning(address).stream())
@@ -140,7 +140,8 @@ public final class WorkerHttpsPort implements AutoCloseable {
 
     /** Says which ports that links name are not open. */
     public List<String> warnings() {
-        return Stream.concat(warnings.stream(), oldLinks.warnings().stream()).toList();
+        return Stream.concat(warnings.stream(), importedUrls.warnings().stream())
+                .toList();
     }
 
     private void warn(List<String> warnings) {
@@ -150,7 +151,7 @@ public final class WorkerHttpsPort implements AutoCloseable {
     @Override
     public void close() {
         listeners.close();
-        oldLinks.close();
+        importedUrls.close();
         masters.close();
         context.tasks().close();
         warn(List.of());

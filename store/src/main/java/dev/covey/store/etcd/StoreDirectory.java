@@ -40,7 +40,7 @@ public record StoreDirectory(Path root) {
     }
 
     /** Makes room for a new copy of the database, and keeps the last one for an operator. */
-    public void setDataAside() {
+    public void moveDataToBackup() {
         if (!hasData()) {
             deleteTree(data());
             return;

@@ -4,7 +4,7 @@ import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostPort;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.InboundItem;
@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * The settings that a VPN driver needs to open an inbound. {@code toString} omits the key.
  *
- * @param protocol {@code vlessReality}, or {@code way} for all others
+ * @param protocol {@code vlessReality}, or {@code stack} for all others
  * @param site the site that it masquerades as; only Reality has one
  * @param sniffing see {@link EgressPolicy#needsSniffing}
  * @param privateKey Reality's in base64url, the certificate's in PEM, the server key of Shadowsocks 2022, or empty
@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param serverNames sorted; the masquerade host if none are given
  * @param certificate the chain in PEM; empty without TLS
  * @param placement where it listens, given the other inbounds on its port
- * @param oldLinks the server names on its port that belong to the node's old subscription links
+ * @param importedUrls the server names on its port that belong to the node's old subscription links
  */
 public record InboundConfig(
         String id,
@@ -37,11 +37,11 @@ public record InboundConfig(
         List<String> shortIds,
         EgressPolicy egress,
         Optional<LocalSite> localSite,
-        WayIn way,
+        ProtocolStack stack,
         List<String> serverNames,
         String certificate,
         ListenerPlacement placement,
-        Optional<LinkRelayItem> oldLinks) {
+        Optional<LinkRelayItem> importedUrls) {
 
     private static final int FINGERPRINT_LENGTH = 16;
 
@@ -79,7 +79,7 @@ public record InboundConfig(
                 shortIds,
                 egress,
                 localSite,
-                WayIn.DEFAULT,
+                ProtocolStack.DEFAULT,
                 List.of(),
                 "",
                 ListenerPlacement.ALONE,
@@ -93,12 +93,12 @@ public record InboundConfig(
         shortIds = List.copyOf(shortIds);
         FieldChecks.id("inbound", id);
         FieldChecks.port("port", port);
-        switch (way.security()) {
+        switch (stack.security()) {
             case REALITY -> checkReality(privateKey, shortIds);
             case TLS -> FieldChecks.require(!certificate.isEmpty(), "certificate", "is not issued yet.");
             case NONE ->
                 FieldChecks.require(
-                        way.keyBytes() == 0 || way.acceptsKey(privateKey), "serverKey", "does not fit the cipher.");
+                        stack.keyBytes() == 0 || stack.acceptsKey(privateKey), "serverKey", "does not fit the cipher.");
         }
     }
 
@@ -112,13 +112,13 @@ public record InboundConfig(
 
     /** Converts an assigned item; rejects an invalid one with a {@link dev.covey.model.Problem}. */
     public static InboundConfig of(InboundItem item) {
-        WayIn way = EndpointItems.way(item.getWay());
+        ProtocolStack stack = EndpointItems.stack(item.getStack());
         EgressPolicy egress = EgressPolicy.of(item);
         return new InboundConfig(
                 item.getId(),
                 item.getProtocol(),
                 item.getPort(),
-                way.security() == WayIn.Security.REALITY
+                stack.security() == ProtocolStack.Security.REALITY
                         ? Optional.of(new HostPort(item.getMasqueradeHost(), item.getMasqueradePort()))
                         : Optional.empty(),
                 egress.needsSniffing(),
@@ -126,11 +126,11 @@ public record InboundConfig(
                 item.getShortIdsList(),
                 egress,
                 LocalSite.at(item.getLocalPort(), item.getProxyProtocol()),
-                way,
+                stack,
                 item.getServerNamesList(),
                 item.getCertificate(),
                 ListenerPlacement.ALONE,
-                Optional.of(item.getOldLinks()).filter(_ -> item.hasOldLinks()));
+                Optional.of(item.getImportedUrls()).filter(_ -> item.hasImportedUrls()));
     }
 
     /** The masquerade site of an inbound with Reality. */
@@ -150,11 +150,11 @@ public record InboundConfig(
                 shortIds,
                 egress,
                 localSite,
-                way,
+                stack,
                 serverNames,
                 certificate,
                 other,
-                oldLinks);
+                importedUrls);
     }
 
     /** Returns a short hash of all settings of the core's listener. */
@@ -163,12 +163,12 @@ public record InboundConfig(
         List<Object> handshake = placement.handshakes()
                 ? List.of(site, localSite, privateKey, shortIds, serverNames, certificate)
                 : List.of();
-        String all = Json.text(List.of(way, port, sniffing, placement, handshake));
+        String all = Json.text(List.of(stack, port, sniffing, placement, handshake));
         return Sha256Digests.hex(all).substring(0, FINGERPRINT_LENGTH);
     }
 
     @Override
     public String toString() {
-        return "Inbound[" + id + " " + way.title() + " on " + port + "]";
+        return "Inbound[" + id + " " + stack.title() + " on " + port + "]";
     }
 }

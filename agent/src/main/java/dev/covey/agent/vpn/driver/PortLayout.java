@@ -2,7 +2,7 @@ package dev.covey.agent.vpn.driver;
 
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostLiterals;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.pki.Sha256Digests;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,31 +41,32 @@ public record PortLayout(int port, List<Group> groups) {
         /** Returns the place of a VLESS listener without users, if no member can be the first listener. */
         public Optional<ListenerPlacement> front() {
             return members.size() == 1
-                            || find(way -> way.overTcp(WayIn.Protocol.VLESS)).isPresent()
+                            || find(stack -> stack.overTcp(ProtocolStack.Protocol.VLESS))
+                                    .isPresent()
                     ? Optional.empty()
                     : Optional.of(first());
         }
 
         private ListenerPlacement first() {
             Map<String, String> fallbacks = new HashMap<>(rest());
-            find(way -> way.overTcp(WayIn.Protocol.TROJAN)).ifPresent(trojan -> fallbacks.put("", trojan));
+            find(stack -> stack.overTcp(ProtocolStack.Protocol.TROJAN)).ifPresent(trojan -> fallbacks.put("", trojan));
             members.stream()
-                    .filter(each -> each.way().transport().upgrades())
-                    .forEach(each -> fallbacks.put(each.way().path(), loopback(each.id())));
+                    .filter(each -> each.stack().transport().upgrades())
+                    .forEach(each -> fallbacks.put(each.stack().path(), loopback(each.id())));
             return new ListenerPlacement(address, true, fallbacks);
         }
 
         private Map<String, String> rest() {
-            return find(way -> !way.transport().upgrades()
-                            && !way.overTcp(WayIn.Protocol.VLESS)
-                            && !way.overTcp(WayIn.Protocol.TROJAN))
+            return find(stack -> !stack.transport().upgrades()
+                            && !stack.overTcp(ProtocolStack.Protocol.VLESS)
+                            && !stack.overTcp(ProtocolStack.Protocol.TROJAN))
                     .map(last -> Map.of("", last))
                     .orElse(Map.of());
         }
 
-        private Optional<String> find(Predicate<WayIn> wanted) {
+        private Optional<String> find(Predicate<ProtocolStack> wanted) {
             return members.stream()
-                    .filter(each -> wanted.test(each.way()))
+                    .filter(each -> wanted.test(each.stack()))
                     .findFirst()
                     .map(each -> loopback(each.id()));
         }
@@ -74,12 +75,12 @@ public record PortLayout(int port, List<Group> groups) {
             if (members.size() == 1) {
                 return new ListenerPlacement(address, true, Map.of());
             }
-            return member.way().overTcp(WayIn.Protocol.VLESS)
+            return member.stack().overTcp(ProtocolStack.Protocol.VLESS)
                     ? first()
                     : new ListenerPlacement(
                             loopback(member.id()),
                             false,
-                            member.way().overTcp(WayIn.Protocol.TROJAN) ? rest() : Map.of());
+                            member.stack().overTcp(ProtocolStack.Protocol.TROJAN) ? rest() : Map.of());
         }
     }
 
@@ -114,7 +115,7 @@ public record PortLayout(int port, List<Group> groups) {
         // links.
         InboundConfig first = byNames.values().iterator().next().getFirst();
         boolean alone = byNames.size() == 1
-                && (first.oldLinks().isEmpty()
+                && (first.importedUrls().isEmpty()
                         || (first.site().isPresent() && first.localSite().isEmpty()));
         return byNames.entrySet().stream()
                 .map(each -> new Group(alone ? "" : loopback(each.getKey().toString()), each.getValue()))

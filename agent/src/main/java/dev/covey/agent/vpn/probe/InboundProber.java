@@ -5,7 +5,7 @@ import dev.covey.agent.platform.session.ProbeRunner;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundEndpoint;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.task.TaskRunner;
@@ -138,7 +138,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
 
     private ProbeOutcome check(ProbeTarget target) {
         InboundEndpoint to = ProbeClientConfig.endpoint(target);
-        if (to.way().security() == WayIn.Security.NONE
+        if (to.stack().security() == ProtocolStack.Security.NONE
                 ? acceptsConnections(to)
                 : MasqueradeCheck.answersThrough(to.host(), to.port(), to.serverName(), ids)) {
             return ProbeOutcome.PASSED;
@@ -225,7 +225,9 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
      * tries a handshake five times with every transport but XHTTP, whose dialer hides the error.
      */
     private static ProbeOutcome probe(ProbeTarget target, UnixDomainSocketAddress socket) throws IOException {
-        int tries = ProbeClientConfig.endpoint(target).way().transport() == WayIn.Transport.XHTTP ? XHTTP_TRIES : 1;
+        int tries = ProbeClientConfig.endpoint(target).stack().transport() == ProtocolStack.Transport.XHTTP
+                ? XHTTP_TRIES
+                : 1;
         ProbeOutcome outcome = request(socket);
         for (int made = 1; made < tries && outcome == ProbeOutcome.FAILED; made++) {
             TaskRunner.pause(RETRY_PAUSE);

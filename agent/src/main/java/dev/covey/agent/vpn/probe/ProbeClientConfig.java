@@ -47,7 +47,7 @@ final class ProbeClientConfig {
     /** Matches what subscriptions give to users. */
     private static void outbound(ObjectNode outbound, ProbeTarget target) {
         InboundEndpoint endpoint = endpoint(target);
-        outbound.setAll(XrayOutbound.of(endpoint, endpoint.way().account(target.getCredential())));
+        outbound.setAll(XrayOutbound.of(endpoint, endpoint.stack().account(target.getCredential())));
     }
 
     static InboundEndpoint endpoint(ProbeTarget target) {

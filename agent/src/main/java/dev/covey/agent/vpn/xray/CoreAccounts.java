@@ -9,8 +9,8 @@ import dev.covey.agent.vpn.xray.v1.SecretAccount;
 import dev.covey.agent.vpn.xray.v1.TypedMessage;
 import dev.covey.agent.vpn.xray.v1.User;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnAccount;
-import dev.covey.model.vpn.WayIn;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,26 +19,26 @@ import java.util.Map;
  * Converts credentials to the core's users and back. An account of another protocol would end the core, so the way is
  * always taken from the tag of the listener that gets the account.
  */
-record CoreAccounts(WayIn way) {
+record CoreAccounts(ProtocolStack stack) {
 
     /** The ciphers of older Shadowsocks, at their numbers in the core. */
     private static final List<String> CIPHER_TYPES = List.of(
             "", "", "", "", "", "aes-128-gcm", "aes-256-gcm", "chacha20-ietf-poly1305", "xchacha20-ietf-poly1305");
 
     static CoreAccounts of(String tag) {
-        return new CoreAccounts(CoreTag.parse(tag).map(CoreTag::way).orElse(WayIn.DEFAULT));
+        return new CoreAccounts(CoreTag.parse(tag).map(CoreTag::stack).orElse(ProtocolStack.DEFAULT));
     }
 
     /** Returns the users whose accounts the core can take. */
     Map<Long, String> acceptable(Map<Long, String> users) {
         Map<Long, String> good = new HashMap<>(users);
-        good.values().removeIf(credential -> !way.accepts(way.account(credential)));
+        good.values().removeIf(credential -> !stack.accepts(stack.account(credential)));
         return good;
     }
 
     User user(long number, String credential) {
-        VpnAccount account = way.account(credential);
-        MessageLite message = way.protocol() == WayIn.Protocol.VLESS
+        VpnAccount account = stack.account(credential);
+        MessageLite message = stack.protocol() == ProtocolStack.Protocol.VLESS
                 ? Account.newBuilder()
                         .setId(account.secret())
                         .setFlow(account.flow())
@@ -47,7 +47,8 @@ record CoreAccounts(WayIn way) {
                         .setSecret(account.secret())
                         .setCipherType(Math.max(0, CIPHER_TYPES.indexOf(account.cipher())))
                         .build();
-        String type = "xray.proxy." + EnumNames.of(way.protocol()) + (way.keyBytes() > 0 ? "_2022" : "") + ".Account";
+        String type =
+                "xray.proxy." + EnumNames.of(stack.protocol()) + (stack.keyBytes() > 0 ? "_2022" : "") + ".Account";
         return User.newBuilder()
                 .setEmail(Long.toString(number))
                 .setAccount(TypedMessage.newBuilder().setType(type).setValue(message.toByteString()))
@@ -60,20 +61,20 @@ record CoreAccounts(WayIn way) {
                 .map(each -> user(each.getKey(), each.getValue()))
                 .toList();
         InitialUsers.Builder part = InitialUsers.newBuilder();
-        return (way.keyBytes() > 0 ? part.addAllShadowsocksUsers(users) : part.addAllUsers(users))
+        return (stack.keyBytes() > 0 ? part.addAllShadowsocksUsers(users) : part.addAllUsers(users))
                 .build()
                 .toByteString();
     }
 
     String credential(User user) {
         try {
-            if (way.protocol() == WayIn.Protocol.VLESS) {
+            if (stack.protocol() == ProtocolStack.Protocol.VLESS) {
                 Account account = Account.parseFrom(user.getAccount().getValue());
-                return way.credential(new VpnAccount(account.getId(), account.getFlow(), ""));
+                return stack.credential(new VpnAccount(account.getId(), account.getFlow(), ""));
             }
             SecretAccount account = SecretAccount.parseFrom(user.getAccount().getValue());
-            String cipher = way.keyBytes() > 0 ? way.cipher() : CIPHER_TYPES.get(account.getCipherType());
-            return way.credential(new VpnAccount(account.getSecret(), "", cipher));
+            String cipher = stack.keyBytes() > 0 ? stack.cipher() : CIPHER_TYPES.get(account.getCipherType());
+            return stack.credential(new VpnAccount(account.getSecret(), "", cipher));
         } catch (InvalidProtocolBufferException e) {
             return "";
         }

@@ -8,7 +8,7 @@ import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.net.HostPort;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.v1.NextHopItem;
 import java.util.ArrayList;
@@ -138,7 +138,8 @@ final class CoreRouter {
         Set<String> open = api.tags();
         List<CoreTag> known = api.tagsSinceStart().stream()
                 .flatMap(tag -> CoreTag.parse(tag).stream())
-                .filter(tag -> tag.way().transport() != WayIn.Transport.XHTTP || open.contains(tag.toString()))
+                .filter(tag ->
+                        tag.stack().transport() != ProtocolStack.Transport.XHTTP || open.contains(tag.toString()))
                 .toList();
         List<RoutingRules.Source> sources = new ArrayList<>();
         for (InboundConfig inbound : inbounds.values()) {
@@ -150,7 +151,7 @@ final class CoreRouter {
                     .toList();
             Optional<NextHopItem> second = inbound.egress()
                     .chain()
-                    .filter(place -> place.isEntry() && inbound.way().overTcp(WayIn.Protocol.VLESS))
+                    .filter(place -> place.isEntry() && inbound.stack().overTcp(ProtocolStack.Protocol.VLESS))
                     .flatMap(ChainPosition::next);
             Optional<ChainRelay> relay =
                     second.isEmpty() ? Optional.empty() : Optional.of(chainRelay(api, second.get()));

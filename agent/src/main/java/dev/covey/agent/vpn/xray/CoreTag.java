@@ -1,7 +1,7 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,40 +12,40 @@ import java.util.regex.Pattern;
  *
  * @param fingerprint see {@link InboundConfig#fingerprint}
  */
-record CoreTag(String id, int port, String fingerprint, WayIn way) {
+record CoreTag(String id, int port, String fingerprint, ProtocolStack stack) {
 
     private static final Pattern FORM =
             Pattern.compile("covey/([^/]+)/(\\d{1,5})/([0-9a-f]+)(?:/(\\w+),(\\w+),(\\w+),([\\w-]*),(.*))?");
 
     static CoreTag of(InboundConfig inbound) {
-        return new CoreTag(inbound.id(), inbound.port(), inbound.fingerprint(), inbound.way());
+        return new CoreTag(inbound.id(), inbound.port(), inbound.fingerprint(), inbound.stack());
     }
 
     /** Reads a tag; empty for the core's own inbounds. */
     static Optional<CoreTag> parse(String tag) {
         Matcher form = FORM.matcher(tag);
         return form.matches()
-                ? Optional.of(new CoreTag(form.group(1), Integer.parseInt(form.group(2)), form.group(3), way(form)))
+                ? Optional.of(new CoreTag(form.group(1), Integer.parseInt(form.group(2)), form.group(3), stack(form)))
                 : Optional.empty();
     }
 
-    private static WayIn way(Matcher form) {
+    private static ProtocolStack stack(Matcher form) {
         return form.group(4) == null
-                ? WayIn.DEFAULT
-                : new WayIn(
-                        WayIn.Protocol.valueOf(form.group(4)),
-                        WayIn.Transport.valueOf(form.group(5)),
-                        WayIn.Security.valueOf(form.group(6)),
+                ? ProtocolStack.DEFAULT
+                : new ProtocolStack(
+                        ProtocolStack.Protocol.valueOf(form.group(4)),
+                        ProtocolStack.Transport.valueOf(form.group(5)),
+                        ProtocolStack.Security.valueOf(form.group(6)),
                         form.group(8),
                         form.group(7));
     }
 
     @Override
     public String toString() {
-        String suffix = way.equals(WayIn.DEFAULT)
+        String suffix = stack.equals(ProtocolStack.DEFAULT)
                 ? ""
                 : "/%s,%s,%s,%s,%s"
-                        .formatted(way.protocol(), way.transport(), way.security(), way.cipher(), way.path());
+                        .formatted(stack.protocol(), stack.transport(), stack.security(), stack.cipher(), stack.path());
         return "covey/" + id + "/" + port + "/" + fingerprint + suffix;
     }
 }

@@ -5,7 +5,7 @@ import dev.covey.agent.vpn.driver.ListenerPlacement;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostLiterals;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.wire.XrayOutbound;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,9 +39,9 @@ final class ListenerConfig {
      * @param vacant see {@link VacantAccounts#FIRST}
      */
     static Map<String, Object> of(InboundConfig inbound, String target, String vacant) {
-        Map<String, Object> listener = listener(inbound, inbound.way(), target);
+        Map<String, Object> listener = listener(inbound, inbound.stack(), target);
         listener.put("tag", CoreTag.of(inbound).toString());
-        if (inbound.way().protocol() == WayIn.Protocol.SHADOWSOCKS) {
+        if (inbound.stack().protocol() == ProtocolStack.Protocol.SHADOWSOCKS) {
             listener.put("settings", shadowsocks(inbound, vacant));
         }
         // Sniffing delays protocols in which the server sends first.
@@ -59,20 +59,20 @@ final class ListenerConfig {
 
     /** Returns a listener without a tag that makes the inbound's handshake and passes everything on. */
     static Map<String, Object> front(InboundConfig inbound, String target) {
-        return listener(inbound, WayIn.DEFAULT, target);
+        return listener(inbound, ProtocolStack.DEFAULT, target);
     }
 
-    private static Map<String, Object> listener(InboundConfig inbound, WayIn way, String target) {
+    private static Map<String, Object> listener(InboundConfig inbound, ProtocolStack stack, String target) {
         ListenerPlacement place = inbound.placement();
-        WayIn.Security security = place.handshakes() ? inbound.way().security() : WayIn.Security.NONE;
-        ObjectNode stream = XrayOutbound.transport(way, "").put("security", EnumNames.of(security));
+        ProtocolStack.Security security = place.handshakes() ? inbound.stack().security() : ProtocolStack.Security.NONE;
+        ObjectNode stream = XrayOutbound.transport(stack, "").put("security", EnumNames.of(security));
         stream.set(
                 "sockopt",
                 Json.tree(Map.of(
                         "acceptProxyProtocol", !place.address().isEmpty(), "trustedXForwardedFor", NEVER_TRUSTED)));
         switch (security) {
             case REALITY -> stream.set("realitySettings", Json.tree(reality(inbound, target)));
-            case TLS -> stream.set("tlsSettings", Json.tree(tls(inbound, way)));
+            case TLS -> stream.set("tlsSettings", Json.tree(tls(inbound, stack)));
             case NONE -> {}
         }
         List<?> fallbacks = new TreeMap<>(place.fallbacks())
@@ -86,7 +86,7 @@ final class ListenerConfig {
                 "port",
                 inbound.port(),
                 "protocol",
-                EnumNames.of(way.protocol()),
+                EnumNames.of(stack.protocol()),
                 "settings",
                 Map.of("decryption", "none", "clients", List.of(), "fallbacks", fallbacks),
                 "streamSettings",
@@ -94,26 +94,26 @@ final class ListenerConfig {
     }
 
     private static Map<String, Object> shadowsocks(InboundConfig inbound, String vacant) {
-        WayIn way = inbound.way();
-        List<?> clients = way.legacy()
+        ProtocolStack stack = inbound.stack();
+        List<?> clients = stack.legacy()
                 ? List.of()
                 : List.of(Map.of(
                         "email",
                         Long.toString(VacantAccounts.FIRST),
                         "password",
-                        way.account(vacant).secret()));
+                        stack.account(vacant).secret()));
         return Map.of(
-                "network", "tcp,udp", "method", way.cipher(), "password", inbound.privateKey(), "clients", clients);
+                "network", "tcp,udp", "method", stack.cipher(), "password", inbound.privateKey(), "clients", clients);
     }
 
-    private static Map<String, Object> tls(InboundConfig inbound, WayIn way) {
+    private static Map<String, Object> tls(InboundConfig inbound, ProtocolStack stack) {
         Map<String, Object> certificate = Map.of(
                 "certificate",
                 inbound.certificate().lines().toList(),
                 "key",
                 inbound.privateKey().lines().toList());
         return Map.of(
-                "certificates", List.of(certificate), "alpn", way.transport().alpn());
+                "certificates", List.of(certificate), "alpn", stack.transport().alpn());
     }
 
     private static Map<String, Object> reality(InboundConfig inbound, String target) {

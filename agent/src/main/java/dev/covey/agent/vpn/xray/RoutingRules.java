@@ -9,8 +9,8 @@ import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.net.CidrBlock;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.model.net.SpecialNetworks;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.TrafficBlocklist;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.wire.v1.NextHopItem;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -85,14 +85,14 @@ final class RoutingRules {
                     Map.of("inboundTag", tag, "domain", exactly(group.names().stream())),
                     use(PortFronts.toGroup(layout.port(), group)));
         }
-        toOldLinks(tag, layout.groups().getFirst().members().getFirst());
+        toImportedUrls(tag, layout.groups().getFirst().members().getFirst());
         add(
                 Map.of("inboundTag", tag),
                 use(PortFronts.toGroup(layout.port(), layout.groups().getFirst())));
     }
 
-    private void toOldLinks(List<String> tag, InboundConfig inbound) {
-        inbound.oldLinks()
+    private void toImportedUrls(List<String> tag, InboundConfig inbound) {
+        inbound.importedUrls()
                 .ifPresent(links -> add(
                         Map.of(
                                 "inboundTag",
@@ -115,12 +115,12 @@ final class RoutingRules {
 
     /** Refuses what could not be cut or billed later. */
     private void blockUntraceable(Source source) {
-        WayIn way = source.inbound().way();
-        if (way.transport() == WayIn.Transport.GRPC) {
+        ProtocolStack stack = source.inbound().stack();
+        if (stack.transport() == ProtocolStack.Transport.GRPC) {
             // The core believes an X-Real-IP header, and then knows neither the true address nor any port.
             add(Map.of("inboundTag", source.tags(), "sourcePort", "0-0"), BaseConfig.BLOCK);
         }
-        if (way.keyBytes() > 0) {
+        if (stack.keyBytes() > 0) {
             add(Map.of("inboundTag", source.tags(), "user", List.of(VacantAccounts.PATTERN)), BaseConfig.BLOCK);
         }
     }
@@ -139,7 +139,7 @@ final class RoutingRules {
                 BaseConfig.DIRECT);
         inbounds.stream()
                 .filter(inbound -> inbound.site().equals(Optional.of(relay.site())))
-                .forEach(inbound -> toOldLinks(tag, inbound));
+                .forEach(inbound -> toImportedUrls(tag, inbound));
         if (HostLiterals.isAddress(host)) {
             add(Map.of("inboundTag", tag, "domain", List.of("regexp:.")), BaseConfig.BLOCK);
             add(Map.of("inboundTag", tag), BaseConfig.DIRECT);

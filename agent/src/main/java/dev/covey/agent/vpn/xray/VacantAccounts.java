@@ -40,7 +40,7 @@ record VacantAccounts(IdGenerator ids) {
 
     /** Whether a new listener is better than so many changes to one that has so many users. */
     static boolean needsNewListener(CoreApi api, CoreTag tag, int users, int changes) throws DriverException {
-        if (tag.way().keyBytes() == 0) {
+        if (tag.stack().keyBytes() == 0) {
             return false;
         }
         long accounts = api.accountCount(tag.toString());
@@ -49,7 +49,7 @@ record VacantAccounts(IdGenerator ids) {
 
     /** Removes users from a listener of any protocol. */
     void remove(CoreApi api, CoreTag tag, Collection<Long> users) throws DriverException {
-        if (tag.way().keyBytes() == 0) {
+        if (tag.stack().keyBytes() == 0) {
             api.removeUsers(tag.toString(), users);
             return;
         }

@@ -12,7 +12,7 @@ import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.log.ConnectionLog;
 import dev.covey.model.cluster.nodes.HostAlert;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class XrayDriver implements VpnDriver {
 
     private static final Logger LOG = LoggerFactory.getLogger(XrayDriver.class);
-    private static final List<String> PROTOCOLS = List.of("vlessReality", "way");
+    private static final List<String> PROTOCOLS = List.of("vlessReality", "stack");
 
     /** The core's work for each change, or with older ciphers for each connection, grows with the number of users. */
     private static final int MAX_SHADOWSOCKS_USERS = 20_000;
@@ -163,7 +163,7 @@ public final class XrayDriver implements VpnDriver {
         }
         if (udp.takeEscaped()) {
             for (CoreTag tag :
-                    openTags().filter(each -> each.way().usesUdpPort()).toList()) {
+                    openTags().filter(each -> each.stack().usesUdpPort()).toList()) {
                 reopen(tag, Map.of(), List.of());
             }
         }
@@ -201,7 +201,7 @@ public final class XrayDriver implements VpnDriver {
     }
 
     private void opened(TcpFlow reported, UserConnections.Owner owner, CoreTag source) {
-        if (source.way().usesUdpPort() && reported.local().getAddress().isAnyLocalAddress()) {
+        if (source.stack().usesUdpPort() && reported.local().getAddress().isAnyLocalAddress()) {
             udp.opened(reported.remote(), source.port(), owner);
             if (!connections.opened(reported, owner, false, clock.nanos())) {
                 udp.cut(owner.inbound(), List.of(owner.user()));
@@ -211,7 +211,7 @@ public final class XrayDriver implements VpnDriver {
         // The connection may have ended already, but its bytes must still be read.
         List<TcpFlow> flows = locator.locate(reported, source.port());
         for (TcpFlow flow : flows.isEmpty() ? List.of(reported) : flows) {
-            if (!connections.opened(flow, owner, source.way().transport().multiplexes(), clock.nanos())) {
+            if (!connections.opened(flow, owner, source.stack().transport().multiplexes(), clock.nanos())) {
                 killer.kill(flow);
             }
             addresses.check(flow, owner);
@@ -266,7 +266,7 @@ public final class XrayDriver implements VpnDriver {
             }
         }
         router.apply(api);
-        if (!before.isEmpty() && inbound.way().transport() == WayIn.Transport.XHTTP) {
+        if (!before.isEmpty() && inbound.stack().transport() == ProtocolStack.Transport.XHTTP) {
             // The old listener's connections have no route any more.
             killer.kill(connections.takeAll(inbound.id()));
         }
@@ -282,7 +282,7 @@ public final class XrayDriver implements VpnDriver {
     }
 
     private void checkSize(CoreTag tag, int users) throws DriverException {
-        if (tag.way().protocol() == WayIn.Protocol.SHADOWSOCKS && users > MAX_SHADOWSOCKS_USERS) {
+        if (tag.stack().protocol() == ProtocolStack.Protocol.SHADOWSOCKS && users > MAX_SHADOWSOCKS_USERS) {
             close(tag.id());
             throw new DriverException(
                     "Shadowsocks serves at most " + MAX_SHADOWSOCKS_USERS + " users. Give its route to fewer.");
@@ -303,7 +303,7 @@ public final class XrayDriver implements VpnDriver {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
             probe.bind(new InetSocketAddress(port));
-            if (inbound.way().usesUdpPort()) {
+            if (inbound.stack().usesUdpPort()) {
                 new DatagramSocket(port).close();
             }
         } catch (IOException e) {

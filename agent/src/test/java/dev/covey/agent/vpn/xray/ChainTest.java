@@ -8,10 +8,10 @@ import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.vpn.InboundEndpoint;
-import dev.covey.model.vpn.WayIn;
-import dev.covey.model.vpn.WayIn.Protocol;
-import dev.covey.model.vpn.WayIn.Security;
-import dev.covey.model.vpn.WayIn.Transport;
+import dev.covey.model.vpn.ProtocolStack;
+import dev.covey.model.vpn.ProtocolStack.Protocol;
+import dev.covey.model.vpn.ProtocolStack.Security;
+import dev.covey.model.vpn.ProtocolStack.Transport;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.XrayOutbound;
 import dev.covey.wire.v1.EgressItem;
@@ -32,11 +32,11 @@ final class ChainTest extends XrayFixture {
     private static final String LINK = "33333333-3333-4333-8333-333333333333";
     private static final String OPEN_AT_ENTRY = "127.0.0.2";
     private static final String SERVER_KEY = "A".repeat(22) + "==";
-    private static final List<WayIn> OTHER_WAYS = List.of(
-            new WayIn(Protocol.VLESS, Transport.XHTTP, Security.REALITY, "/x", ""),
-            new WayIn(Protocol.TROJAN, Transport.GRPC, Security.REALITY, "x", ""),
-            new WayIn(Protocol.VMESS, Transport.WS, Security.NONE, "/x", ""),
-            new WayIn(Protocol.SHADOWSOCKS, Transport.TCP, Security.NONE, "", "2022-blake3-aes-128-gcm"));
+    private static final List<ProtocolStack> OTHER_STACKS = List.of(
+            new ProtocolStack(Protocol.VLESS, Transport.XHTTP, Security.REALITY, "/x", ""),
+            new ProtocolStack(Protocol.TROJAN, Transport.GRPC, Security.REALITY, "x", ""),
+            new ProtocolStack(Protocol.VMESS, Transport.WS, Security.NONE, "/x", ""),
+            new ProtocolStack(Protocol.SHADOWSOCKS, Transport.TCP, Security.NONE, "", "2022-blake3-aes-128-gcm"));
 
     private final InetAddress server = AbuseTest.ownLoopbackAddress();
     private final List<VpnDriver> hops = new ArrayList<>();
@@ -64,8 +64,8 @@ final class ChainTest extends XrayFixture {
             await().atMost(LONG).until(() -> counted(2).equals(new Bytes(1_000_000, 1_000_000)));
             theExitFiltersTcpAndUdp(two);
             tlsIsCountedWhileItFlowsAndIsCut(one, "a", 1);
-            for (WayIn way : OTHER_WAYS) {
-                canBeTheEntry(way, middle);
+            for (ProtocolStack stack : OTHER_STACKS) {
+                canBeTheEntry(stack, middle);
             }
             assertThat(hops)
                     .allSatisfy(
@@ -90,13 +90,13 @@ final class ChainTest extends XrayFixture {
         }
     }
 
-    private void canBeTheEntry(WayIn way, InboundConfig next) throws Exception {
-        boolean reality = way.security() == Security.REALITY;
-        long user = 10L + OTHER_WAYS.indexOf(way);
+    private void canBeTheEntry(ProtocolStack stack, InboundConfig next) throws Exception {
+        boolean reality = stack.security() == Security.REALITY;
+        long user = 10L + OTHER_STACKS.indexOf(stack);
         InboundConfig entry = InboundConfig.of(InboundItem.newBuilder()
                 .setId("way-" + user)
-                .setProtocol("way")
-                .setWay(EndpointItems.item(way))
+                .setProtocol("stack")
+                .setStack(EndpointItems.item(stack))
                 .setPort(RealCore.freePort())
                 .setMasqueradeHost("localhost")
                 .setMasqueradePort(lab.site().port())
@@ -107,10 +107,10 @@ final class ChainTest extends XrayFixture {
                 .build());
         driver.open(entry, Map.of(user, ONE));
         InboundEndpoint to = new InboundEndpoint(
-                "127.0.0.1", entry.port(), way, "localhost", "", reality ? keys.publicKey() : SERVER_KEY, "ab12", "");
-        try (VpnClient client = VpnClient.withOutbound(xray, directory, XrayOutbound.of(to, way.account(ONE)));
+                "127.0.0.1", entry.port(), stack, "localhost", "", reality ? keys.publicKey() : SERVER_KEY, "ab12", "");
+        try (VpnClient client = VpnClient.withOutbound(xray, directory, XrayOutbound.of(to, stack.account(ONE)));
                 UdpSession udp = new UdpSession(client, new InetSocketAddress(server, 0))) {
-            assertThat(udp.passes(new byte[100])).as(way.title()).isTrue();
+            assertThat(udp.passes(new byte[100])).as(stack.title()).isTrue();
             tlsIsCountedWhileItFlowsAndIsCut(client, entry.id(), user);
         }
         driver.close(entry.id());

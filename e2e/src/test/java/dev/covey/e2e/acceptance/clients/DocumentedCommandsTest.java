@@ -30,7 +30,7 @@ final class DocumentedCommandsTest {
             "docs/first-cluster.md",
             "docs/vpn.md",
             "docs/split-tunnelling.md",
-            "docs/ways-in.md",
+            "docs/protocols.md",
             "docs/abuse.md",
             "docs/users.md",
             "docs/traffic-and-devices.md",

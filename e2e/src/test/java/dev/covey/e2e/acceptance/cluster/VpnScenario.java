@@ -66,7 +66,7 @@ final class VpnScenario {
                 "addresses are limited",
                 () -> shared.aSecondAddressIsCut(first(), cluster.worker(other().worker()), app));
         phase("a standby limits devices", shared::aStandbyRecordsADevice);
-        phase("a link outlives two master swaps", () -> new OldLinkChapter(cluster, app).run());
+        phase("a link outlives two master swaps", () -> new ImportedUrlChapter(cluster, app).run());
         LabHost master = cluster.workers().getLast();
         phase(
                 "a worker limits devices",

@@ -232,7 +232,7 @@ final class PanelMoveTest {
             client.awaitWorking(fetched);
         }
         System.out.printf(
-                "%s: %d old lines work, %d stay refused, %d from an old link work%n",
+                "%s: %d old lines work, %d stay refused, %d from an imported subscription URL work%n",
                 sample, accepted.size(), refused.size(), fetched.size());
     }
 

@@ -13,7 +13,7 @@ final class VpnServiceTest {
 
     @Test
     @Tag("acceptance")
-    void usersAreServedCountedAndCutOnEveryWay() {
+    void usersAreServedCountedAndCutOnEveryProtocol() {
         try (NamespaceLab lab = NamespaceLab.open()) {
             VpnTestCluster cluster = new VpnTestCluster(new TestMachines(lab));
             cluster.up();

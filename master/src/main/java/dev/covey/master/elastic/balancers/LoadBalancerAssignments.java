@@ -8,7 +8,7 @@ import dev.covey.master.platform.dispatch.AssignmentSource;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.ObservedStatusRows;
 import dev.covey.master.platform.dispatch.PlacedItem;
-import dev.covey.master.vpn.listeners.OldLinkPlanner;
+import dev.covey.master.vpn.listeners.ImportedUrlPlanner;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -92,7 +92,8 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
         }
         if (spec.sharesPorts()) {
             item.setSite(site(spec, domains, item.getOnlyTls()));
-            OldLinkPlanner.relay(resources, spec.node(), SharedPorts.TLS).ifPresent(item.getSiteBuilder()::setOldLinks);
+            ImportedUrlPlanner.relay(resources, spec.node(), SharedPorts.TLS)
+                    .ifPresent(item.getSiteBuilder()::setImportedUrls);
         }
         spec.members()
                 .forEach(member -> item.addMembers(MemberItem.newBuilder()

@@ -23,7 +23,7 @@ public final class ReportAlarms {
      * @param what continues "Node 'x' reported"; has no text from the report
      */
     public void raise(String node, String what) {
-        String text = "Node '%s' reported %s. That is set aside. Somebody else may control that machine."
+        String text = "Node '%s' reported %s. Covey rejected the report. Somebody else may control that machine."
                 .formatted(context.member(node).map(Resource::name).orElse(node), what);
         events.write(DispatchContext.nodeEvent(EventSpec.Severity.ALARM, reason, node, text));
     }

@@ -129,16 +129,16 @@ final class UsageCheck {
         Set<String> tags = new HashSet<>(context.catalog().node(node).tags());
         tags.addAll(formerTags.getOrDefault(node, Set.of()));
         UsageBatch.Builder kept = batch.toBuilder().clearBytes();
-        List<UserBytes> setAside = new ArrayList<>();
+        List<UserBytes> rejected = new ArrayList<>();
         for (UserBytes each : batch.getBytesList()) {
             if ((!historyKnown || wasAssigned(each.getNumber(), tags)) && allowance.take(NodeLedger.total(each), now)) {
                 kept.addBytes(each);
             } else {
-                setAside.add(each);
+                rejected.add(each);
             }
         }
-        if (!setAside.isEmpty()) {
-            raiseAlarm(node, setAside);
+        if (!rejected.isEmpty()) {
+            raiseAlarm(node, rejected);
         }
         return kept.build();
     }
@@ -151,14 +151,14 @@ final class UsageCheck {
                 .orElse(true);
     }
 
-    private void raiseAlarm(String node, List<UserBytes> setAside) {
+    private void raiseAlarm(String node, List<UserBytes> rejected) {
         String text = ("Node '%s' reported %s for %s that it cannot have served. They are not charged."
                         + " Somebody else may control that machine.")
                 .formatted(
                         context.member(node).map(Resource::name).orElse(node),
                         AmountFormatter.bytes(
-                                setAside.stream().mapToLong(NodeLedger::total).sum()),
-                        PluralForms.count(setAside.size(), "user"));
+                                rejected.stream().mapToLong(NodeLedger::total).sum()),
+                        PluralForms.count(rejected.size(), "user"));
         alarms.write(DispatchContext.nodeEvent(Severity.ALARM, "usage_implausible", node, text));
     }
 }

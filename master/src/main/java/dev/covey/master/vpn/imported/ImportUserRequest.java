@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param upBytes The upload that the panel counts against the limit.
  * @param downBytes The download that the panel counts against the limit.
  * @param secrets Up to 64 secrets.
- * @param link How old links name the user.
+ * @param link How imported subscription URLs name the user.
  * @param devices The devices that the panel knows.
  */
 public record ImportUserRequest(

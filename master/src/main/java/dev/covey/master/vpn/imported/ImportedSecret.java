@@ -5,10 +5,10 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.ProtocolStack;
+import dev.covey.model.vpn.ProtocolStack.Protocol;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.VpnAccount;
-import dev.covey.model.vpn.WayIn;
-import dev.covey.model.vpn.WayIn.Protocol;
 import dev.covey.wire.v1.ImportedSecretItem;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -52,15 +52,16 @@ public record ImportedSecret(
                 method.isPresent() == (protocol == Protocol.SHADOWSOCKS),
                 "method",
                 "is required for Shadowsocks, and only there.");
-        WayIn way = protocol == Protocol.SHADOWSOCKS
-                ? new WayIn(protocol, WayIn.Transport.TCP, WayIn.Security.NONE, "", method.orElseThrow())
-                : new WayIn(protocol, WayIn.Transport.TCP, WayIn.Security.TLS, "", "");
+        ProtocolStack stack = protocol == Protocol.SHADOWSOCKS
+                ? new ProtocolStack(
+                        protocol, ProtocolStack.Transport.TCP, ProtocolStack.Security.NONE, "", method.orElseThrow())
+                : new ProtocolStack(protocol, ProtocolStack.Transport.TCP, ProtocolStack.Security.TLS, "", "");
         secret = protocol == Protocol.VLESS || protocol == Protocol.VMESS ? secret.toLowerCase(Locale.ROOT) : secret;
         FieldChecks.require(
-                way.accepts(new VpnAccount(secret, "", way.cipher())),
+                stack.accepts(new VpnAccount(secret, "", stack.cipher())),
                 "secret",
-                way.keyBytes() > 0 ? "must be " + way.keyBytes() + " bytes in base64." : "must be a UUID.");
-        secret = way.keyBytes() > 0
+                stack.keyBytes() > 0 ? "must be " + stack.keyBytes() + " bytes in base64." : "must be a UUID.");
+        secret = stack.keyBytes() > 0
                 ? Base64.getEncoder().encodeToString(Base64.getDecoder().decode(secret))
                 : secret;
     }

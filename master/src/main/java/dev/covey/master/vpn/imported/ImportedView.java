@@ -15,11 +15,11 @@ import java.util.Optional;
  * @param panel The panel's name.
  * @param id Identifies the user in the panel.
  * @param usedBytes What the panel had counted at the last import.
- * @param link Whether old links work.
+ * @param link Whether imported subscription URLs work.
  * @param secrets The number of imported secrets that work.
- * @param linkInUse Whether an old link works and was fetched in the last seven days.
+ * @param linkInUse Whether an imported subscription URL works and was fetched in the last seven days.
  * @param secretInUse Whether an imported secret works and had traffic in the last seven days.
- * @param linkUsedAt When an old link was last fetched, to within six hours.
+ * @param linkUsedAt When an imported subscription URL was last fetched, to within six hours.
  * @param secretUsedAt When an imported secret last had traffic, to within six hours.
  */
 public record ImportedView(

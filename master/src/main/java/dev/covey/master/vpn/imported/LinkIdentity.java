@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a user's old links name them. Texts are compared exactly.
+ * How a user's imported subscription URLs name them. Texts are compared exactly.
  *
  * @param token The token, if the panel stored it.
  * @param name The name in signed tokens.

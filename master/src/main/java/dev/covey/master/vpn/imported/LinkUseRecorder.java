@@ -29,10 +29,13 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records on any master that a user came by an old link. If that fails, the next request does it. Thread-safe. */
+/**
+ * Records on any master that a user came by an imported subscription URL. If that fails, the next request does it.
+ * Thread-safe.
+ */
 public final class LinkUseRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(LinkUseRecorder.class);
-    private static final String PATH = "/v1/subscription-relay/old-link";
+    private static final String PATH = "/v1/subscription-relay/imported-url";
     private static final CommandActor ACTOR = new CommandActor("master", AccessRole.ADMIN);
 
     /** Keeps apps from filling the queue of commands. */
@@ -52,7 +55,7 @@ public final class LinkUseRecorder {
 
         @Override
         public String verb() {
-            return "record-old-link";
+            return "record-imported-url";
         }
 
         @Override
@@ -85,7 +88,7 @@ public final class LinkUseRecorder {
     public ApiEndpoint endpoint() {
         var doc = new EndpointDoc(
                 "subscription",
-                "For masters: records the use of an old link.",
+                "For masters: records the use of an imported subscription URL.",
                 EndpointDoc.Payload.of("application/json"),
                 204,
                 EndpointDoc.Payload.NONE);
@@ -117,7 +120,7 @@ public final class LinkUseRecorder {
                     ? Optional.of(handle(call))
                     : forwarder.forward(call);
         } catch (ProblemException e) {
-            LOG.debug("the use of the old link of user {} was not recorded", user, e);
+            LOG.debug("the use of the imported subscription URL of user {} was not recorded", user, e);
         } finally {
             writes.release();
         }

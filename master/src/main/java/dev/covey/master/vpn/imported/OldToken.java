@@ -10,8 +10,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The token of an old link, with the id of the panel whose URL it came to. As {@link #text} it takes the place of a
- * subscription token, so that old links take the same way through a node as Covey's own.
+ * The token of an imported subscription URL, with the id of the panel whose URL it came to. As {@link #text} it takes
+ * the place of a subscription token, so that imported subscription URLs take the same way through a node as Covey's
+ * own.
  */
 public record OldToken(String panel, String token) {
     /** Reads the result of {@link #text}; empty for Covey's own tokens. */

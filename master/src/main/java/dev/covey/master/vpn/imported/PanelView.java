@@ -14,12 +14,12 @@ import java.util.Optional;
 /**
  * Another VPN panel whose users were imported.
  *
- * @param enabled Whether nodes answer the old links.
- * @param urls The addresses of the old links, without the token.
+ * @param enabled Whether nodes answer the imported subscription URLs.
+ * @param urls The addresses of the imported subscription URLs, without the token.
  * @param nodes The names of the nodes that answer them.
  * @param certificateExpiresAt From then on, or without a certificate, each node shows its own.
  * @param users The number of imported users.
- * @param links Those whose old links work.
+ * @param links Those whose imported subscription URLs work.
  * @param linksInUse Those of them who fetched one in the last seven days.
  * @param secrets Those who have imported secrets.
  * @param secretsInUse Those of them who had traffic with one in the last seven days.

@@ -1,6 +1,7 @@
 /**
- * Users who came from another VPN panel: their import, the secrets that they keep, and the tokens of their old links
- * (decision 73). Reading a panel's database is left to clients, and answering links to {@code subscription}.
+ * Users who came from another VPN panel: their import, the secrets that they keep, and the tokens of their imported
+ * subscription URLs (decision 73). Reading a panel's database is left to clients, and answering links to
+ * {@code subscription}.
  */
 @NullMarked
 package dev.covey.master.vpn.imported;

@@ -4,7 +4,7 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.AssignmentSource;
 import dev.covey.master.platform.dispatch.PlacedItem;
-import dev.covey.master.vpn.listeners.OldLinkPlanner;
+import dev.covey.master.vpn.listeners.ImportedUrlPlanner;
 import dev.covey.master.vpn.probes.ObservedInbound;
 import dev.covey.master.vpn.probes.ProbeCoordinator;
 import dev.covey.model.Key;
@@ -19,8 +19,8 @@ import dev.covey.model.vpn.InboundListener;
 import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.UserCredentials;
@@ -61,16 +61,16 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                 .map(inbound -> items(inbound, resources))
                 .orElse(List.of())
                 .stream()
-                .map(placed -> withOldLinks(placed, resources))
+                .map(placed -> withImportedUrls(placed, resources))
                 .toList();
     }
 
-    private static PlacedItem withOldLinks(PlacedItem placed, Resources resources) {
+    private static PlacedItem withImportedUrls(PlacedItem placed, Resources resources) {
         Item.Builder item = placed.item().toBuilder();
-        // The sites behind an inbound pass old links on themselves, after their own names.
-        OldLinkPlanner.relay(resources, placed.node(), item.getInbound().getPort())
+        // The sites behind an inbound pass imported subscription URLs on themselves, after their own names.
+        ImportedUrlPlanner.relay(resources, placed.node(), item.getInbound().getPort())
                 .filter(_ -> item.getInbound().getLocalPort() != SharedPorts.RELAY)
-                .ifPresent(item.getInboundBuilder()::setOldLinks);
+                .ifPresent(item.getInboundBuilder()::setImportedUrls);
         return new PlacedItem(placed.node(), item.build(), placed.tags());
     }
 
@@ -155,7 +155,7 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                 .setProbeCredential(ProbeCoordinator.credential(privateKey))
                 .addAllShortIds(spec.shortIds())
                 .setRoute(spec.route());
-        addWay(item, inbound.key(), spec, privateKey);
+        addStack(item, inbound.key(), spec, privateKey);
         Set<String> tags = spec.route().isEmpty() ? Set.of(ANY_INBOUND) : Set.of(ANY_INBOUND, spec.route());
         return new PlacedItem(
                 spec.node(),
@@ -163,13 +163,13 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                 listener.previous().isEmpty() ? tags : Set.of());
     }
 
-    private void addWay(InboundItem.Builder item, Key inbound, InboundSpec spec, String realityKey) {
-        WayIn way = spec.settings().way();
+    private void addStack(InboundItem.Builder item, Key inbound, InboundSpec spec, String realityKey) {
+        ProtocolStack stack = spec.settings().stack();
         item.setProtocol("vlessReality").addAllServerNames(spec.settings().serverNames());
-        if (!way.equals(WayIn.DEFAULT)) {
-            item.setProtocol("way").setWay(EndpointItems.item(way));
+        if (!stack.equals(ProtocolStack.DEFAULT)) {
+            item.setProtocol("stack").setStack(EndpointItems.item(stack));
         }
-        switch (way.security()) {
+        switch (stack.security()) {
             case REALITY ->
                 item.setMasqueradeHost(spec.site().host().toLowerCase(Locale.ROOT))
                         .setMasqueradePort(spec.site().port())

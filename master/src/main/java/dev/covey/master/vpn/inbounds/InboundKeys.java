@@ -14,8 +14,8 @@ import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.InboundTls;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.pki.ca.PlaceholderCertificate;
 import dev.covey.pki.identity.CertificateFiles;
 import dev.covey.pki.keys.RealityKeys;
@@ -41,7 +41,7 @@ record InboundKeys(StoreSealer seals) {
     InboundSpec complete(InboundSpec requested, ResourceChange change) {
         InboundSettings given = requested.settings();
         InboundSpec spec = requested.withSettings(given.withoutKeys());
-        if (given.security() == WayIn.Security.NONE) {
+        if (given.security() == ProtocolStack.Security.NONE) {
             return spec.withKeys(
                     spec.privateKey(), given.serverKey().map(String::strip).orElse(spec.publicKey()), List.of());
         }
@@ -57,7 +57,7 @@ record InboundKeys(StoreSealer seals) {
         boolean otherIssuer = before.filter(was -> was.selfSigned() != given.selfSigned()
                         || !was.acmeDirectory().equals(given.acmeDirectory()))
                 .isPresent();
-        InboundSpec next = given.security() == WayIn.Security.TLS
+        InboundSpec next = given.security() == ProtocolStack.Security.TLS
                 ? spec.withTls(tls(spec, given, otherIssuer, change))
                 : reality(spec, given, change.key());
         FieldChecks.require(

@@ -22,8 +22,8 @@ import dev.covey.model.vpn.InboundHop;
 import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
@@ -48,7 +48,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
             "Open the hops' ports on {hops} in the providers' firewalls; 'covey inbound show' lists them.";
 
     /** Parts of a request that are read before the rest. */
-    private record WorkerField(String node, Optional<Boolean> ownSite, Optional<WayIn.Protocol> protocol) {}
+    private record WorkerField(String node, Optional<Boolean> ownSite, Optional<ProtocolStack.Protocol> protocol) {}
 
     private record SiteField(
             Optional<String> masquerade,
@@ -74,11 +74,13 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                                 .computing("port", InboundKind::freePort)
                                 .computing(
                                         "security",
-                                        (request, _) -> WayDefaults.of(request).usualSecurity())
+                                        (request, _) ->
+                                                ProtocolDefaults.of(request).usualSecurity())
                                 .computing(
                                         "cipher",
-                                        (request, _) -> WayDefaults.of(request).usualCipher())
-                                .computing("path", WayDefaults::path)
+                                        (request, _) ->
+                                                ProtocolDefaults.of(request).usualCipher())
+                                .computing("path", ProtocolDefaults::path)
                                 .completing(new InboundKeys(seals)::complete)
                                 .completing(new HopPlanner(seals)::complete)
                                 .check(InboundKind::check)
@@ -105,7 +107,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                         Column.of("Hops", "hopNames"),
                         Column.of("Port", "port"),
                         Column.of("Route", "routeName"),
-                        Column.of("Way", "way"),
+                        Column.of("Protocol", "stack"),
                         Column.of("Masquerade", "masquerade"),
                         Column.of("State", "status.state"),
                         Column.of("Online", "online"),
@@ -133,10 +135,10 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         IdGenerator ids = change.context().ids();
         RealityKeys keys = RealityKeys.generate(ids::secret);
         SealedSecret sealed = seals.seal(change.key().specRow(), keys.privateKey());
-        if (settings.security() == WayIn.Security.REALITY) {
+        if (settings.security() == ProtocolStack.Security.REALITY) {
             return new InboundSpec(settings, sealed, keys.publicKey(), List.of(RealityKeys.shortId(ids::secret)));
         }
-        int keyBytes = settings.way().keyBytes();
+        int keyBytes = settings.stack().keyBytes();
         String serverKey = keyBytes == 0 ? "" : Base64.getEncoder().encodeToString(ids.secret(keyBytes));
         return new InboundSpec(settings, sealed, serverKey, List.of());
     }
@@ -148,7 +150,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                 : InboundPorts.next(
                         resources,
                         resources.find(CoreKinds.NODE, given.node()),
-                        given.protocol().equals(Optional.of(WayIn.Protocol.SHADOWSOCKS)));
+                        given.protocol().equals(Optional.of(ProtocolStack.Protocol.SHADOWSOCKS)));
     }
 
     private static void check(InboundSettings settings, ResourceChange change) {

@@ -12,8 +12,8 @@ import dev.covey.model.vpn.InboundHop;
 import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.model.vpn.WayIn;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public record InboundView(
         List<String> hopNames,
         List<Integer> hopPorts,
         String splitListName,
-        String way,
+        String stack,
         boolean legacy,
         @OmittedIfEmpty Optional<Instant> certificateExpiresAt,
         String publicKey,
@@ -56,10 +56,10 @@ public record InboundView(
                         .toList(),
                 spec.hops().stream().map(InboundHop::port).toList(),
                 context.name(VpnKinds.SPLIT_LIST, spec.settings().splitList()),
-                spec.settings().way().title(),
-                spec.settings().way().legacy(),
+                spec.settings().stack().title(),
+                spec.settings().stack().legacy(),
                 InboundCertificates.expiry(spec),
-                spec.settings().security() == WayIn.Security.REALITY ? spec.publicKey() : "",
+                spec.settings().security() == ProtocolStack.Security.REALITY ? spec.publicKey() : "",
                 spec.shortIds(),
                 new Health(status.state(), status.why(), status.observedGeneration(), status.reason()),
                 metrics.map(NodeMetrics.InboundMetrics::online).orElse(0),

@@ -10,8 +10,8 @@ import dev.covey.model.net.HostLiterals;
 import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.runtime.resource.Resources;
 import java.util.Collections;
 import java.util.List;
@@ -84,7 +84,7 @@ public final class PortSharingCheck {
                     .filter(_ -> !Collections.disjoint(one.acceptedNames(), other.acceptedNames())
                             || (takesAnyName(one) && takesAnyName(other)));
         }
-        if (firstBytes(one.way()).equals(firstBytes(other.way()))) {
+        if (firstBytes(one.stack()).equals(firstBytes(other.stack()))) {
             return Optional.of("To share it, they need different server names or WebSocket paths.");
         }
         if (Stream.of(one, other)
@@ -96,7 +96,8 @@ public final class PortSharingCheck {
     }
 
     private static boolean needsOwnPort(InboundSettings inbound) {
-        return inbound.security() == WayIn.Security.NONE && !inbound.transport().upgrades();
+        return inbound.security() == ProtocolStack.Security.NONE
+                && !inbound.transport().upgrades();
     }
 
     private static boolean takesAnyName(InboundSettings inbound) {
@@ -114,10 +115,10 @@ public final class PortSharingCheck {
     }
 
     /** The core recognises VLESS, Trojan and the path of an HTTP/1.1 request. One more way can have all the rest. */
-    private static String firstBytes(WayIn way) {
-        if (way.overTcp(WayIn.Protocol.VLESS) || way.overTcp(WayIn.Protocol.TROJAN)) {
-            return way.protocol().name();
+    private static String firstBytes(ProtocolStack stack) {
+        if (stack.overTcp(ProtocolStack.Protocol.VLESS) || stack.overTcp(ProtocolStack.Protocol.TROJAN)) {
+            return stack.protocol().name();
         }
-        return way.transport().upgrades() ? way.path() : "";
+        return stack.transport().upgrades() ? stack.path() : "";
     }
 }

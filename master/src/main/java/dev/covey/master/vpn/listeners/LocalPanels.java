@@ -30,7 +30,7 @@ public final class LocalPanels implements Supplier<List<PanelItem>> {
         if (view.revision() != plannedAt) {
             planned = resources
                     .get(CoreKinds.NODE, self)
-                    .map(node -> new OldLinkPlanner(resources, node).items(unsealer))
+                    .map(node -> new ImportedUrlPlanner(resources, node).items(unsealer))
                     .orElse(List.of());
             plannedAt = view.revision();
         }

@@ -55,7 +55,8 @@ public final class SubscriptionAssigner implements DispatchFeature {
 
     @Override
     public void changed(Resources resources, List<String> rows) {
-        stale |= rows.stream().anyMatch(row -> OldLinkPlanner.INPUTS.stream().anyMatch(row::startsWith));
+        stale |=
+                rows.stream().anyMatch(row -> ImportedUrlPlanner.INPUTS.stream().anyMatch(row::startsWith));
     }
 
     @Override
@@ -88,7 +89,7 @@ public final class SubscriptionAssigner implements DispatchFeature {
         assigned = items;
     }
 
-    /** Returns the old links that inbounds and sites pass on, each with its node. */
+    /** Returns the imported subscription URLs that inbounds and sites pass on, each with its node. */
     private static List<String> relayed(Map<String, SubscriptionsItem> items) {
         return items.entrySet().stream()
                 .flatMap(item -> item.getValue().getPanelsList().stream()
@@ -103,7 +104,7 @@ public final class SubscriptionAssigner implements DispatchFeature {
             return;
         }
         for (Resource<NodeSpec, NodeStatus> node : resources.list(CoreKinds.NODE)) {
-            List<PanelItem> panels = new OldLinkPlanner(resources, node)
+            List<PanelItem> panels = new ImportedUrlPlanner(resources, node)
                     .items(context.dependencies().unsealer());
             if (!panels.isEmpty()) {
                 boolean onHttpsPort = panels.stream()

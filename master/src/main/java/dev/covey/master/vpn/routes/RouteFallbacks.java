@@ -7,7 +7,7 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.vpn.inbounds.PortSharingCheck;
-import dev.covey.master.vpn.inbounds.WayDefaults;
+import dev.covey.master.vpn.inbounds.ProtocolDefaults;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.KindDescription;
@@ -19,10 +19,10 @@ import dev.covey.model.net.HostLiterals;
 import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.RouteSpec;
 import dev.covey.model.vpn.RouteStatus;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,9 +54,9 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
      * @param port Its port. The default is the inbound's if they can share it, otherwise a free one.
      */
     public record AddFallbackRequest(
-            @RequestOption(label = "WORD") Optional<WayIn.Protocol> protocol,
-            @RequestOption(label = "WORD") Optional<WayIn.Transport> transport,
-            @RequestOption(label = "WORD") Optional<WayIn.Security> security,
+            @RequestOption(label = "WORD") Optional<ProtocolStack.Protocol> protocol,
+            @RequestOption(label = "WORD") Optional<ProtocolStack.Transport> transport,
+            @RequestOption(label = "WORD") Optional<ProtocolStack.Security> security,
             @RequestOption(label = "HOST") Optional<String> serverName,
             @RequestOption Optional<Boolean> selfSigned,
             @RequestOption Optional<Integer> port) {}
@@ -103,19 +103,19 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
     private static boolean isAlike(InboundSettings one, InboundSettings other) {
         return one.node().equals(other.node())
                 && one.hops().equals(other.hops())
-                && one.way().title().equals(other.way().title());
+                && one.stack().title().equals(other.stack().title());
     }
 
     /** Everything but the way is copied, so that the fallback leaves at the same place under the same rules. */
     private static InboundSettings settings(
             AddFallbackRequest request, Resource<InboundSpec, InboundStatus> original, Resources resources) {
         InboundSettings first = original.spec().settings();
-        WayIn way = way(request, original);
+        ProtocolStack stack = stack(request, original);
         ObjectNode fields = Json.tree(first);
-        fields.setAll(Json.tree(way).put("fallback", true).put("hopPort", 0));
-        if (way.security() != first.security()) {
+        fields.setAll(Json.tree(stack).put("fallback", true).put("hopPort", 0));
+        if (stack.security() != first.security()) {
             FieldChecks.require(
-                    way.security() != WayIn.Security.REALITY,
+                    stack.security() != ProtocolStack.Security.REALITY,
                     "security",
                     "cannot be reality, because inbound '%s' has no masquerade site.".formatted(original.name()));
             fields.remove(List.of(
@@ -132,7 +132,8 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
         }
         request.selfSigned().ifPresent(on -> fields.put("selfSigned", on));
         request.port().ifPresent(port -> fields.put("port", port));
-        if (way.security() == WayIn.Security.TLS && (request.serverName().isPresent() || !fields.has("serverNames"))) {
+        if (stack.security() == ProtocolStack.Security.TLS
+                && (request.serverName().isPresent() || !fields.has("serverNames"))) {
             var node = resources.require(CoreKinds.NODE, first.node());
             String name =
                     request.serverName().orElse(node.spec().publicAddress()).replace("{node}", node.name());
@@ -146,18 +147,21 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
         return Json.read(fields, InboundSettings.class);
     }
 
-    private static WayIn way(AddFallbackRequest request, Resource<InboundSpec, InboundStatus> original) {
-        WayIn.Protocol protocol = request.protocol().orElse(WayIn.Protocol.VLESS);
-        WayIn.Transport transport = request.transport()
-                .orElse(protocol == WayIn.Protocol.VLESS ? WayIn.Transport.GRPC : WayIn.Transport.TCP);
+    private static ProtocolStack stack(AddFallbackRequest request, Resource<InboundSpec, InboundStatus> original) {
+        ProtocolStack.Protocol protocol = request.protocol().orElse(ProtocolStack.Protocol.VLESS);
+        ProtocolStack.Transport transport = request.transport()
+                .orElse(
+                        protocol == ProtocolStack.Protocol.VLESS
+                                ? ProtocolStack.Transport.GRPC
+                                : ProtocolStack.Transport.TCP);
         boolean hasSite = !original.spec().settings().masquerade().isEmpty()
                 && request.serverName().isEmpty();
-        return new WayIn(
+        return new ProtocolStack(
                 protocol,
                 transport,
-                request.security().orElse(WayDefaults.security(protocol, transport, hasSite)),
-                WayDefaults.path(transport, original.id() + protocol + transport),
-                WayDefaults.cipher(protocol));
+                request.security().orElse(ProtocolDefaults.security(protocol, transport, hasSite)),
+                ProtocolDefaults.path(transport, original.id() + protocol + transport),
+                ProtocolDefaults.cipher(protocol));
     }
 
     private static ObjectNode body(
@@ -165,12 +169,13 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
             Resource<InboundSpec, InboundStatus> original,
             InboundSettings wanted,
             Resources resources) {
-        String word = EnumNames.of(wanted.protocol() == WayIn.Protocol.VLESS ? wanted.transport() : wanted.protocol());
+        String word = EnumNames.of(
+                wanted.protocol() == ProtocolStack.Protocol.VLESS ? wanted.transport() : wanted.protocol());
         String stem = DisplayNames.abbreviated(original.name(), DisplayNames.MAX_LENGTH - 40);
         boolean taken =
                 resources.named(VpnKinds.INBOUND, stem + " (" + word + ")").isPresent();
         ObjectNode body = Json.tree(wanted)
-                .put("name", stem + " (" + (taken ? wanted.way().title() : word) + ")");
+                .put("name", stem + " (" + (taken ? wanted.stack().title() : word) + ")");
         Optional.ofNullable(original.meta().labels().get("probes"))
                 .ifPresent(off -> body.putObject("labels").put("probes", off));
         if (request.port().isEmpty()

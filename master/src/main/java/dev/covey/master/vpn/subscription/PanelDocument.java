@@ -5,7 +5,7 @@ import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import dev.covey.model.json.Json;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -78,8 +78,8 @@ public enum PanelDocument {
 
     private static void outline(SubscriptionProfile profile, ObjectNode json) {
         servers(profile)
-                .filter(server -> server.target().way().protocol() == WayIn.Protocol.SHADOWSOCKS
-                        && server.target().way().legacy())
+                .filter(server -> server.target().stack().protocol() == ProtocolStack.Protocol.SHADOWSOCKS
+                        && server.target().stack().legacy())
                 .findFirst()
                 .ifPresentOrElse(
                         server -> json.put("server", server.target().host())

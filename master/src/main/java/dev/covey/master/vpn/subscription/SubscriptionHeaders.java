@@ -48,7 +48,7 @@ final class SubscriptionHeaders {
     private static SubscriptionResponse file(
             SubscriptionProfile profile, SubscriptionFormat format, SubscriptionRequest request) {
         Map<String, String> headers = new LinkedHashMap<>();
-        Optional<PanelDocument> document = request.oldLink().flatMap(OldLink::document);
+        Optional<PanelDocument> document = request.importedUrl().flatMap(ImportedUrl::document);
         if (document.isPresent()) {
             headers.put("Content-Type", "application/json");
             headers.put("Subscription-Userinfo", usage(profile.account()));

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param userAgent the header
  * @param host the header
  * @param device from the headers that name it
- * @param oldLink present if the token is an old link's
+ * @param importedUrl present if the token is an imported subscription URL's
  * @param route the query parameter
  */
 public record SubscriptionRequest(
@@ -21,7 +21,7 @@ public record SubscriptionRequest(
         Optional<String> userAgent,
         Optional<String> host,
         Optional<DeviceInfo> device,
-        Optional<OldLink> oldLink,
+        Optional<ImportedUrl> importedUrl,
         Optional<String> route) {
 
     /** A request by one of Covey's own links. */
@@ -42,7 +42,7 @@ public record SubscriptionRequest(
         this(token, format, accept, userAgent, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    SubscriptionRequest byOldLink(OldLink link, Optional<String> itsFormat, Optional<String> itsUserAgent) {
+    SubscriptionRequest byImportedUrl(ImportedUrl link, Optional<String> itsFormat, Optional<String> itsUserAgent) {
         return new SubscriptionRequest(token, itsFormat, accept, itsUserAgent, host, device, Optional.of(link), route);
     }
 

@@ -17,14 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recognizes and answers subscription links on any node, including the old links of imported panels. Without a valid
- * token a client gets only a status. Never throws. Thread-safe.
+ * Recognizes and answers subscription links on any node, including the imported subscription URLs of imported panels.
+ * Without a valid token a client gets only a status. Never throws. Thread-safe.
  *
  * @param publishedPaths the paths of the cluster's subscription URLs
  */
 public record SubscriptionRoute(
         Supplier<List<String>> publishedPaths,
-        OldLinkTable oldLinks,
+        ImportedUrlTable importedUrls,
         Function<SubscriptionRequest, SubscriptionResponse> source) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionRoute.class);
@@ -32,7 +32,7 @@ public record SubscriptionRoute(
     /** Answers on the node's usual HTTPS port, where earlier links stay valid; empty if the request is no link. */
     public Optional<ApiResponse> onHttpsPort(ApiRequest request) {
         // Where tokens are at the root, each of the node's own pages looks like one.
-        return oldLink(request, each -> each.listener() == PanelUrlItem.Listener.HTTPS)
+        return importedUrl(request, each -> each.listener() == PanelUrlItem.Listener.HTTPS)
                 .filter(response -> response.status() == 200)
                 .or(() -> answer(request, true));
     }
@@ -41,19 +41,19 @@ public record SubscriptionRoute(
     public ApiResponse onOwnPort(ApiRequest request) {
         return answer(request, false)
                 .filter(response -> response.status() != 404)
-                .or(() -> oldLink(request, each -> each.listener() == PanelUrlItem.Listener.SUBSCRIPTIONS))
+                .or(() -> importedUrl(request, each -> each.listener() == PanelUrlItem.Listener.SUBSCRIPTIONS))
                 .orElseGet(() -> ApiResponse.bare(404));
     }
 
-    /** Answers on a port that is open only for old links. */
+    /** Answers on a port that is open only for imported subscription URLs. */
     ApiResponse onPanelPort(ApiRequest request, int port) {
-        return oldLink(request, each -> each.port() == port && each.listener() != PanelUrlItem.Listener.NONE)
+        return importedUrl(request, each -> each.port() == port && each.listener() != PanelUrlItem.Listener.NONE)
                 .orElseGet(() -> ApiResponse.bare(404));
     }
 
     /** A token that two panels know at the same address opens neither account. */
-    private Optional<ApiResponse> oldLink(ApiRequest request, Predicate<OldLinkAddress> onListener) {
-        List<ApiResponse> found = oldLinks.read(request, onListener).stream()
+    private Optional<ApiResponse> importedUrl(ApiRequest request, Predicate<ImportedUrlAddress> onListener) {
+        List<ApiResponse> found = importedUrls.read(request, onListener).stream()
                 .filter(_ -> request.method().safe())
                 .map(asked -> serve(request, asked))
                 .filter(response -> response.status() != 404)

@@ -48,7 +48,7 @@ public final class SubscriptionService {
     private final Supplier<StoreView> views;
     private final SecretUnsealer unsealer;
     private final InstantSource time;
-    private volatile Consumer<Resource<UserSpec, UserStatus>> oldLinkUsed = _ -> {};
+    private volatile Consumer<Resource<UserSpec, UserStatus>> importedUrlUsed = _ -> {};
     private final RoutingSnapshotCache cache;
     private final AccountDetailsLoader details;
 
@@ -71,9 +71,9 @@ public final class SubscriptionService {
         this.details = details;
     }
 
-    /** Registers the listener that is told each user who comes by an old link. It must not block. */
-    public void onOldLink(Consumer<Resource<UserSpec, UserStatus>> listener) {
-        oldLinkUsed = listener;
+    /** Registers the listener that is told each user who comes by an imported subscription URL. It must not block. */
+    public void onImportedUrl(Consumer<Resource<UserSpec, UserStatus>> listener) {
+        importedUrlUsed = listener;
     }
 
     /** Answers GET; for HEAD the caller leaves out the body. */
@@ -128,7 +128,7 @@ public final class SubscriptionService {
 
     /** Writes a profile in the format that a request asks for. */
     public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile found) {
-        SubscriptionProfile profile = request.oldLink()
+        SubscriptionProfile profile = request.importedUrl()
                 .map(link -> link.shown(found.urls()))
                 .or(() -> request.host().map(found.urls()::requestedAt))
                 .map(found::withUrls)
@@ -177,9 +177,10 @@ public final class SubscriptionService {
     }
 
     private Optional<Resource<UserSpec, UserStatus>> user(StoreView view, String token) {
-        var byOldLink = OldToken.parse(token).flatMap(old -> old.user(new Resources(view), unsealer, time.instant()));
-        byOldLink.ifPresent(oldLinkUsed);
-        return byOldLink.or(() -> TokenLookup.find(view, token));
+        var byImportedUrl =
+                OldToken.parse(token).flatMap(old -> old.user(new Resources(view), unsealer, time.instant()));
+        byImportedUrl.ifPresent(importedUrlUsed);
+        return byImportedUrl.or(() -> TokenLookup.find(view, token));
     }
 
     private String ownToken(Resource<UserSpec, UserStatus> user, String given) {
@@ -211,13 +212,15 @@ public final class SubscriptionService {
         List<Line> lines = new ArrayList<>();
         for (RoutePool pool : snapshot.topology().pools()) {
             if (spec.settings().routes().isEmpty() || spec.settings().routes().contains(pool.route())) {
-                List<InboundCandidate> ways = pool.ways()
-                        .flatMap(way -> InboundSelector.of(way, spec.number(), snapshot.busy()).stream())
+                List<InboundCandidate> stacks = pool.stacks()
+                        .flatMap(stack -> InboundSelector.of(stack, spec.number(), snapshot.busy()).stream())
                         .toList();
-                boolean several =
-                        ways.stream().mapToInt(way -> way.targets().size()).sum() > 1;
+                boolean several = stacks.stream()
+                                .mapToInt(stack -> stack.targets().size())
+                                .sum()
+                        > 1;
                 String group = several ? names.unique(pool.name() + " (auto)") : "";
-                ways.stream()
+                stacks.stream()
                         .flatMap(chosen -> servers(chosen, names, secret, group).stream()
                                 .map(server -> new Line(pool.name(), chosen.inbound(), server)))
                         .forEach(lines::add);
@@ -231,7 +234,7 @@ public final class SubscriptionService {
         String credential =
                 UserCredentials.forInbound(UserCredentials.nodeKey(secret, chosen.node()), chosen.inbound());
         List<ProfileEntry.Server> servers = new ArrayList<>();
-        VpnAccount account = chosen.targets().getFirst().way().account(credential);
+        VpnAccount account = chosen.targets().getFirst().stack().account(credential);
         chosen.targets()
                 .forEach(target ->
                         servers.add(new ProfileEntry.Server(names.unique(chosen.name()), target, account, group)));

@@ -31,9 +31,9 @@ public interface ImportUploads {
      * @param apply Whether to import. Otherwise the report is a plan.
      * @param name The panel's name in Covey; default: the software's.
      * @param nodes The workers that get the inbounds; default: those of the last import, or the only one.
-     * @param urls Old links without their tokens; default: what the panel's settings say.
-     * @param start Whether the inbounds and old links are on; default: on after a first import, and otherwise
-     *     unchanged.
+     * @param urls Imported subscription URLs without their tokens; default: what the panel's settings say.
+     * @param start Whether the inbounds and imported subscription URLs are on; default: on after a first import, and
+     *     otherwise unchanged.
      * @param anyVersion Whether to read a version of the panel that Covey does not know.
      */
     record RunImportRequest(

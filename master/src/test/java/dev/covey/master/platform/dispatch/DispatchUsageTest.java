@@ -118,7 +118,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void trafficThatAWorkerCannotHaveServedIsSetAsideWithAnAlarm() {
+    void trafficThatAWorkerCannotHaveServedIsRejectedWithAnAlarm() {
         bench.seed.route("a").route("b").inbound("i1", "w1", "a");
         bench.activeUser("here", 1, "a").activeUser("elsewhere", 2, "b");
         FakeAgent agent = registered("w1");

@@ -54,7 +54,7 @@ final class ImplausibleReportsTest {
     }
 
     @Test
-    void anImpossibleCapacityIsSetAsideWithOneAlarm() {
+    void anImpossibleCapacityIsRejectedWithOneAlarm() {
         FakeAgent agent = register("w1");
         for (long memory : List.of(1L << 30, 1L << 60, Long.MIN_VALUE, 2L << 30)) {
             agent.say(FromAgent.newBuilder()
@@ -68,7 +68,7 @@ final class ImplausibleReportsTest {
     }
 
     @Test
-    void theStateOfAnotherWorkersAssignmentIsSetAsideWithAnAlarm() {
+    void theStateOfAnotherWorkersAssignmentIsRejectedWithAnAlarm() {
         bench.seed.inbound("theirs", "w2", "");
         register("w2").report(1, "theirs", 1, ItemStatus.State.ACTIVE);
         FakeAgent agent = register("w1");
@@ -94,7 +94,7 @@ final class ImplausibleReportsTest {
     }
 
     @Test
-    void aFloodOfReportsIsSetAsideAlsoInANewSessionAndARepeatedOneCounts() {
+    void aFloodOfReportsIsRejectedAlsoInANewSessionAndARepeatedOneCounts() {
         bench.seed.inbound("own", "w1", "");
         FakeAgent first = register("w1");
         for (int seq = 1; seq <= 1000; seq++) {

@@ -95,7 +95,7 @@ final class ProbeCoordinatorTest {
     }
 
     @Test
-    void answersThatNobodyAskedForAreSetAsideWithAnAlarm() {
+    void answersThatNobodyAskedForAreRejectedWithAnAlarm() {
         workers(3);
         bench.seed.node("w4", NodeRole.WORKER).inbound("i4", "w4", "");
         after(2);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
-/** Imports users through the API, and fetches their old links from the ports that the master opens. */
+/** Imports users through the API, and fetches their imported subscription URLs from the ports that the master opens. */
 @Timeout(120)
 final class ImportedUsersTest {
     private static final String UUID = "4f1115f5-c51c-4d70-a5a2-49a6252abe58";

@@ -46,8 +46,11 @@ public record NodePorts(int https, int agents, int raft, int inbound) {
         return of.https() - 3 + TUNNELS_OFFSET;
     }
 
-    /** Returns the loopback port that serves old links while an inbound or the sites have theirs: base + 1. */
-    public static int oldLinks(NodePorts of) {
+    /**
+     * Returns the loopback port that serves imported subscription URLs while an inbound or the sites have theirs: base
+     * + 1.
+     */
+    public static int importedUrls(NodePorts of) {
         return of.https() - 2;
     }
 }

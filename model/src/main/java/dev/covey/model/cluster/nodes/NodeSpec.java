@@ -191,7 +191,8 @@ public record NodeSpec(
                 covey.apply("HTTPS port").port(id, ports.https(), ClaimUse.CONSOLE),
                 covey.apply("port for agents").port(id, ports.agents(), ClaimUse.RESERVED),
                 covey.apply("port for Raft").port(id, ports.raft(), ClaimUse.RESERVED),
-                covey.apply("relay for old links").port(id, NodePorts.oldLinks(ports), ClaimUse.RESERVED));
+                covey.apply("relay for imported subscription URLs")
+                        .port(id, NodePorts.importedUrls(ports), ClaimUse.RESERVED));
         Stream<Claim> forWork = Stream.of(
                         covey.apply("relay for sites").port(id, SharedPorts.RELAY, ClaimUse.RESERVED),
                         covey.apply("port for migrations").port(id, NodePorts.transfers(ports), ClaimUse.RESERVED),

@@ -129,7 +129,10 @@ final class SharedConfig {
         lines.add("    default_backend " + fallback);
     }
 
-    /** Only old links, or a site that does not speak HTTP, make connections take a second hop inside the process. */
+    /**
+     * Only imported subscription URLs, or a site that does not speak HTTP, make connections take a second hop inside
+     * the process.
+     */
     private void tlsPort() {
         int port = port(sites, SiteItem::getTlsPort);
         if (port == 0) {
@@ -138,12 +141,12 @@ final class SharedConfig {
         int relay = port(sites, SiteItem::getRelayPort);
         String address = relay == 0 ? HaproxyConfig.wildcardAddress(port) : "127.0.0.1:" + relay + " accept-proxy";
         List<String> limit = ClientRules.connectionLimit(sites, relay == 0 ? "connection" : "session");
-        Optional<LinkRelayItem> oldLinks = sites.stream()
+        Optional<LinkRelayItem> importedUrls = sites.stream()
                 .map(BalancerItem::getSite)
-                .filter(SiteItem::hasOldLinks)
-                .map(SiteItem::getOldLinks)
+                .filter(SiteItem::hasImportedUrls)
+                .map(SiteItem::getImportedUrls)
                 .findFirst();
-        if (oldLinks.isEmpty()
+        if (importedUrls.isEmpty()
                 && sites.stream()
                         .allMatch(site -> site.getHttp() || site.getSite().getTlsPort() == 0)) {
             https(address, limit);
@@ -155,19 +158,22 @@ final class SharedConfig {
         lines.add("    tcp-request content reject unless { req.ssl_hello_type 1 }");
         lines.add(BY_SERVER_NAME.formatted("req.ssl_sni", file(SiteMaps.SERVER_NAMES), 1));
         lines.add("    default_backend " + TO_HTTPS);
-        oldLinks.ifPresent(this::passOn);
+        importedUrls.ifPresent(this::passOn);
         https(hop(TO_HTTPS), List.of());
         String stream = hop(TO_STREAM);
         lines.addAll(List.of("frontend stream", "    mode tcp", "    bind " + stream + tls()));
         lines.add(BY_SERVER_NAME.formatted("ssl_fc_sni", file(SiteMaps.SERVER_NAMES), 2));
     }
 
-    /** Ends the frontend: names of old links that no site has go to the node's own listener, still encrypted. */
+    /**
+     * Ends the frontend: names of imported subscription URLs that no site has go to the node's own listener, still
+     * encrypted.
+     */
     private void passOn(LinkRelayItem links) {
         links.getHostsList()
-                .forEach(host -> lines.add("    use_backend old-links if { req.ssl_sni -i -m reg "
+                .forEach(host -> lines.add("    use_backend imported-urls if { req.ssl_sni -i -m reg "
                         + HostLiterals.hostPattern(host) + " }"));
-        lines.addAll(List.of("backend old-links", "    mode tcp", "    server node 127.0.0.1:" + links.getPort()));
+        lines.addAll(List.of("backend imported-urls", "    mode tcp", "    server node 127.0.0.1:" + links.getPort()));
     }
 
     private void https(String address, List<String> limit) {

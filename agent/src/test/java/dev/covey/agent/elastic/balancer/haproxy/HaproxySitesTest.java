@@ -103,12 +103,12 @@ final class HaproxySitesTest {
     }
 
     @Test
-    void theNamesOfOldLinksArePassedOnEncrypted() throws Exception {
+    void theNamesOfImportedUrlsArePassedOnEncrypted() throws Exception {
         try (ServerSocket node = new ServerSocket(0)) {
             node.setSoTimeout((int) BOUND.toMillis());
             site("shop", one, "shop.example.org")
                     .getSiteBuilder()
-                    .getOldLinksBuilder()
+                    .getImportedUrlsBuilder()
                     .addHosts("*.example.org")
                     .setPort(node.getLocalPort());
             awaitMembers();

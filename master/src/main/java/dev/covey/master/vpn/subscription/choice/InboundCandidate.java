@@ -49,7 +49,7 @@ public record InboundCandidate(
                 node.spec().coefficientMilli(),
                 serves(inbound) && acceptsTraffic(node),
                 ipv6(node.spec()).filter(_ -> settings.advertise().isEmpty()),
-                settings.fallback() ? settings.way().title() : "");
+                settings.fallback() ? settings.stack().title() : "");
     }
 
     /** A name has its own records, and another public address may be meant to hide the node's. */

@@ -32,7 +32,7 @@ final class OverloadDetector {
      */
     static Set<String> of(List<RoutePool> pools, Set<String> before, ToDoubleFunction<InboundCandidate> load) {
         Set<String> busy = new HashSet<>();
-        for (RoutePool pool : pools.stream().flatMap(RoutePool::ways).toList()) {
+        for (RoutePool pool : pools.stream().flatMap(RoutePool::stacks).toList()) {
             if (pool.algorithm() == RouteSpec.Algorithm.LEAST_LOADED
                     && pool.live().size() > 1) {
                 add(busy, pool.live(), before, load);

@@ -47,7 +47,7 @@ public record RoutePool(
     }
 
     /** Returns this pool and its fallbacks. A user gets one inbound of each. */
-    public Stream<RoutePool> ways() {
+    public Stream<RoutePool> stacks() {
         return Stream.concat(Stream.of(this), fallbacks.stream());
     }
 }

@@ -3,7 +3,7 @@ package dev.covey.master.vpn.subscription.format;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.model.vpn.InboundEndpoint;
-import dev.covey.model.vpn.WayIn;
+import dev.covey.model.vpn.ProtocolStack;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,15 +46,15 @@ final class FallbackGroups {
 
     /** Leaves out XHTTP, for which sing-box refuses a whole profile. */
     static List<ProfileEntry> forSingBox(List<ProfileEntry> entries) {
-        return without(entries, to -> to.way().transport() == WayIn.Transport.XHTTP);
+        return without(entries, to -> to.stack().transport() == ProtocolStack.Transport.XHTTP);
     }
 
     /** Mihomo 1.19.2 takes XHTTP for plain TCP, and ignores a pinned certificate with gRPC. */
     static List<ProfileEntry> forMihomo(List<ProfileEntry> entries) {
         return without(
                 entries,
-                to -> to.way().transport() == WayIn.Transport.XHTTP
-                        || (to.way().transport() == WayIn.Transport.GRPC
+                to -> to.stack().transport() == ProtocolStack.Transport.XHTTP
+                        || (to.stack().transport() == ProtocolStack.Transport.GRPC
                                 && !to.pinnedCertificate().isEmpty()));
     }
 

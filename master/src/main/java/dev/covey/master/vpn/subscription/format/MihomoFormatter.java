@@ -8,8 +8,8 @@ import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnAccount;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.wire.XrayOutbound;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -72,41 +72,45 @@ final class MihomoFormatter {
 
     private static void server(ObjectNode proxy, Server server) {
         InboundEndpoint endpoint = server.target();
-        WayIn way = endpoint.way();
+        ProtocolStack stack = endpoint.stack();
         VpnAccount account = server.account();
-        proxy.put("type", way.protocol() == WayIn.Protocol.SHADOWSOCKS ? "ss" : EnumNames.of(way.protocol()))
+        proxy.put(
+                        "type",
+                        stack.protocol() == ProtocolStack.Protocol.SHADOWSOCKS ? "ss" : EnumNames.of(stack.protocol()))
                 .put("server", endpoint.host())
                 .put("port", endpoint.port());
-        switch (way.protocol()) {
+        switch (stack.protocol()) {
             case VLESS -> proxy.put("uuid", account.secret());
             case VMESS -> proxy.put("uuid", account.secret()).put("alterId", 0).put("cipher", "auto");
             case TROJAN -> proxy.put("password", account.secret());
             case SHADOWSOCKS -> proxy.put("cipher", account.cipher()).put("password", endpoint.password(account));
         }
-        proxy.put("udp", true).put("network", way.transport().upgrades() ? "ws" : EnumNames.of(way.transport()));
-        if (way.transport().upgrades()) {
+        proxy.put("udp", true).put("network", stack.transport().upgrades() ? "ws" : EnumNames.of(stack.transport()));
+        if (stack.transport().upgrades()) {
             proxy.putObject("ws-opts")
-                    .put("path", way.path())
-                    .put("v2ray-http-upgrade", way.transport() == WayIn.Transport.HTTPUPGRADE)
+                    .put("path", stack.path())
+                    .put("v2ray-http-upgrade", stack.transport() == ProtocolStack.Transport.HTTPUPGRADE)
                     .putObject("headers")
                     .put("Host", endpoint.httpHost());
-        } else if (way.transport() == WayIn.Transport.GRPC) {
-            proxy.putObject("grpc-opts").put("grpc-service-name", way.path());
+        } else if (stack.transport() == ProtocolStack.Transport.GRPC) {
+            proxy.putObject("grpc-opts").put("grpc-service-name", stack.path());
         }
         if (!account.flow().isEmpty()) {
             proxy.put("flow", account.flow());
         }
-        if (way.security() != WayIn.Security.NONE) {
+        if (stack.security() != ProtocolStack.Security.NONE) {
             tls(proxy, endpoint);
         }
     }
 
     private static void tls(ObjectNode proxy, InboundEndpoint endpoint) {
         proxy.put("tls", true)
-                .put(endpoint.way().protocol() == WayIn.Protocol.TROJAN ? "sni" : "servername", endpoint.serverName())
+                .put(
+                        endpoint.stack().protocol() == ProtocolStack.Protocol.TROJAN ? "sni" : "servername",
+                        endpoint.serverName())
                 .put("client-fingerprint", InboundEndpoint.FINGERPRINT);
         XrayOutbound.pin(endpoint).ifPresent(hash -> proxy.put("fingerprint", hash));
-        if (endpoint.way().security() == WayIn.Security.REALITY) {
+        if (endpoint.stack().security() == ProtocolStack.Security.REALITY) {
             proxy.putObject("reality-opts")
                     .put("public-key", endpoint.publicKey())
                     .put("short-id", endpoint.shortId());

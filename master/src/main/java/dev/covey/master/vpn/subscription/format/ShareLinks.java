@@ -6,8 +6,8 @@ import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnAccount;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.wire.XrayOutbound;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ public final class ShareLinks {
         VpnAccount account = server.account();
         String address = "@" + InboundEndpoint.inUrl(endpoint.host()) + ":" + endpoint.port();
         String name = "#" + encoded(server.name());
-        return switch (endpoint.way().protocol()) {
+        return switch (endpoint.stack().protocol()) {
             case VLESS -> "vless://" + encoded(account.secret()) + address + "?encryption=none&" + query(server) + name;
             case TROJAN -> "trojan://" + encoded(account.secret()) + address + "?" + query(server) + name;
             case SHADOWSOCKS -> "ss://" + userInfo(endpoint, account) + address + name;
@@ -50,7 +50,7 @@ public final class ShareLinks {
 
     /** SIP002 forbids base64 for the ciphers of 2022, and older apps know nothing else. */
     private static String userInfo(InboundEndpoint endpoint, VpnAccount account) {
-        return endpoint.way().legacy()
+        return endpoint.stack().legacy()
                 ? Base64.getUrlEncoder()
                         .withoutPadding()
                         .encodeToString(Json.utf8(account.cipher() + ":" + account.secret()))
@@ -58,13 +58,13 @@ public final class ShareLinks {
     }
 
     private static String query(Server server) {
-        WayIn way = server.target().way();
-        boolean grpc = way.transport() == WayIn.Transport.GRPC;
+        ProtocolStack stack = server.target().stack();
+        boolean grpc = stack.transport() == ProtocolStack.Transport.GRPC;
         ObjectNode fields =
-                Json.object().put("flow", server.account().flow()).put("security", EnumNames.of(way.security()));
+                Json.object().put("flow", server.account().flow()).put("security", EnumNames.of(stack.security()));
         addHandshake(fields, server.target());
-        fields.put("type", EnumNames.of(way.transport()))
-                .put(grpc ? "serviceName" : "path", way.path())
+        fields.put("type", EnumNames.of(stack.transport()))
+                .put(grpc ? "serviceName" : "path", stack.path())
                 .put(grpc ? "authority" : "host", server.target().httpHost());
         return fields.propertyStream()
                 .filter(field -> !field.getValue().asString().isEmpty())
@@ -82,24 +82,24 @@ public final class ShareLinks {
                 .put("id", server.account().secret())
                 .put("aid", "0")
                 .put("scy", "auto")
-                .put("net", EnumNames.of(to.way().transport()))
+                .put("net", EnumNames.of(to.stack().transport()))
                 .put("type", "none")
                 .put("host", to.httpHost())
-                .put("path", to.way().path())
-                .put("tls", to.way().security() == WayIn.Security.TLS ? "tls" : "");
+                .put("path", to.stack().path())
+                .put("tls", to.stack().security() == ProtocolStack.Security.TLS ? "tls" : "");
         addHandshake(fields, to);
         return fields;
     }
 
     private static void addHandshake(ObjectNode fields, InboundEndpoint to) {
-        if (to.way().security() == WayIn.Security.NONE) {
+        if (to.stack().security() == ProtocolStack.Security.NONE) {
             return;
         }
         fields.put("sni", to.serverName()).put("fp", InboundEndpoint.FINGERPRINT);
-        if (to.way().security() == WayIn.Security.REALITY) {
+        if (to.stack().security() == ProtocolStack.Security.REALITY) {
             fields.put("pbk", to.publicKey()).put("sid", to.shortId());
         } else {
-            fields.put("alpn", String.join(",", to.way().transport().alpn()));
+            fields.put("alpn", String.join(",", to.stack().transport().alpn()));
             XrayOutbound.pin(to).ifPresent(hash -> fields.put("pcs", hash));
         }
     }

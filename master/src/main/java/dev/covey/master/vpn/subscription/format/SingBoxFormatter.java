@@ -8,8 +8,8 @@ import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnAccount;
-import dev.covey.model.vpn.WayIn;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -101,36 +101,36 @@ final class SingBoxFormatter {
 
     private static void server(ObjectNode outbound, Server server) {
         InboundEndpoint endpoint = server.target();
-        WayIn way = endpoint.way();
+        ProtocolStack stack = endpoint.stack();
         VpnAccount account = server.account();
-        outbound.put("type", EnumNames.of(way.protocol()))
+        outbound.put("type", EnumNames.of(stack.protocol()))
                 .put("tag", server.name())
                 .put("server", endpoint.host())
                 .put("server_port", endpoint.port());
-        switch (way.protocol()) {
+        switch (stack.protocol()) {
             case VLESS -> outbound.put("uuid", account.secret()).put("flow", account.flow());
             case VMESS ->
                 outbound.put("uuid", account.secret()).put("security", "auto").put("packet_encoding", "xudp");
             case TROJAN -> outbound.put("password", account.secret());
             case SHADOWSOCKS -> outbound.put("method", account.cipher()).put("password", endpoint.password(account));
         }
-        switch (way.transport()) {
+        switch (stack.transport()) {
             case TCP -> {}
             case XHTTP -> throw new IllegalArgumentException("sing-box has no XHTTP");
-            case GRPC -> outbound.putObject("transport").put("type", "grpc").put("service_name", way.path());
+            case GRPC -> outbound.putObject("transport").put("type", "grpc").put("service_name", stack.path());
             case WS ->
                 outbound.putObject("transport")
                         .put("type", "ws")
-                        .put("path", way.path())
+                        .put("path", stack.path())
                         .putObject("headers")
                         .put("Host", endpoint.httpHost());
             case HTTPUPGRADE ->
                 outbound.putObject("transport")
                         .put("type", "httpupgrade")
-                        .put("path", way.path())
+                        .put("path", stack.path())
                         .put("host", endpoint.httpHost());
         }
-        if (way.security() != WayIn.Security.NONE) {
+        if (stack.security() != ProtocolStack.Security.NONE) {
             tls(outbound.putObject("tls"), endpoint);
         }
     }
@@ -138,7 +138,7 @@ final class SingBoxFormatter {
     private static void tls(ObjectNode tls, InboundEndpoint endpoint) {
         tls.put("enabled", true).put("server_name", endpoint.serverName());
         tls.putObject("utls").put("enabled", true).put("fingerprint", InboundEndpoint.FINGERPRINT);
-        if (endpoint.way().security() == WayIn.Security.REALITY) {
+        if (endpoint.stack().security() == ProtocolStack.Security.REALITY) {
             tls.putObject("reality")
                     .put("enabled", true)
                     .put("public_key", endpoint.publicKey())

@@ -18,7 +18,7 @@ public sealed interface ProfileEntry {
 
         /** Creates a server in no group, for the user with this UUID. */
         public Server(String name, InboundEndpoint target, String credential) {
-            this(name, target, target.way().account(credential), "");
+            this(name, target, target.stack().account(credential), "");
         }
 
         /** Name and target without the credential. */

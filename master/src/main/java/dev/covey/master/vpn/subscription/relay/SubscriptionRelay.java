@@ -39,8 +39,8 @@ public final class SubscriptionRelay {
     /** Answers GET; for HEAD the caller leaves out the body. */
     public SubscriptionResponse answer(SubscriptionRequest request) {
         String token = request.token();
-        if (request.oldLink().isPresent()) {
-            return answerOldLink(request);
+        if (request.importedUrl().isPresent()) {
+            return answerImportedUrl(request);
         }
         if (!BearerTokens.isSubscription(token)) {
             return SubscriptionResponse.notFound();
@@ -66,7 +66,7 @@ public final class SubscriptionRelay {
     }
 
     /** Keeps no copy, because a panel's token can be too short to encrypt one with. */
-    private SubscriptionResponse answerOldLink(SubscriptionRequest request) {
+    private SubscriptionResponse answerImportedUrl(SubscriptionRequest request) {
         return lookup(new LookupRequest(request.token(), Optional.of(SubscriptionClient.of(request))))
                 .map(reply -> reply.profile()
                         .map(found -> SubscriptionService.render(request, found.toProfile()))

@@ -56,19 +56,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The masters' profiles in real apps, against the agent's real core. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class WaysInTest {
+final class ProtocolsTest {
 
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final int BYTES = 50_000;
 
     private final AtomicLong nextUser = new AtomicLong(100);
     private Path directory;
-    private WaysFixture lab;
+    private ProtocolFixture lab;
 
     @BeforeAll
     void start(@TempDir Path temporary) throws Exception {
         directory = temporary;
-        lab = new WaysFixture(directory);
+        lab = new ProtocolFixture(directory);
         lab.serve(lab.specs.keySet());
         Assumptions.assumeTrue(lab.driver.warnings().isEmpty(), "skipped: " + lab.driver.warnings());
     }
@@ -82,17 +82,17 @@ final class WaysInTest {
 
     @ParameterizedTest
     @EnumSource(names = {"XRAY", "SING_BOX", "MIHOMO"})
-    void everyWayIsCountedExactlyFilteredAndCutForOneUserAlone(SubscriptionFormat format) throws Exception {
+    void everyProtocolIsCountedExactlyFilteredAndCutForOneUserAlone(SubscriptionFormat format) throws Exception {
         String core = lab.driver.ensureRunning();
         Map<String, Long> users = new TreeMap<>();
         List<ProfileEntry> entries = new ArrayList<>();
-        for (String way : lab.specs.keySet()) {
+        for (String stack : lab.specs.keySet()) {
             long user = nextUser.getAndAdd(2);
-            users.put(way, user);
-            entries.addAll(List.of(lab.admit(way, user), lab.admit(way, user + 1)));
+            users.put(stack, user);
+            entries.addAll(List.of(lab.admit(stack, user), lab.admit(stack, user + 1)));
         }
-        users.keySet().removeIf(way -> format != SubscriptionFormat.XRAY && way.startsWith("xhttp"));
-        users.keySet().removeIf(way -> format == SubscriptionFormat.MIHOMO && way.equals("grpc-tls"));
+        users.keySet().removeIf(stack -> format != SubscriptionFormat.XRAY && stack.startsWith("xhttp"));
+        users.keySet().removeIf(stack -> format == SubscriptionFormat.MIHOMO && stack.equals("grpc-tls"));
         try (VpnApp app = new VpnApp(format, entries, directory, text -> text)) {
             assertThat(app.ports).hasSize(2 * users.size());
             Assertions.assertAll(
@@ -101,13 +101,13 @@ final class WaysInTest {
         assertThat(lab.driver.ensureRunning()).isEqualTo(core);
     }
 
-    private void check(VpnApp app, String way, long user) throws Exception {
-        String server = way + "/" + user;
+    private void check(VpnApp app, String stack, long user) throws Exception {
+        String server = stack + "/" + user;
         try (Socket own = open(app, server);
-                Socket other = open(app, way + "/" + (user + 1));
-                Socket forbidden = app.connect(way + "/" + (user + 1), "127.0.0.2", lab.echo.getLocalPort());
+                Socket other = open(app, stack + "/" + (user + 1));
+                Socket forbidden = app.connect(stack + "/" + (user + 1), "127.0.0.2", lab.echo.getLocalPort());
                 VpnApp.UdpTunnel udp = app.associate(server);
-                VpnApp.UdpTunnel otherUdp = app.associate(way + "/" + (user + 1))) {
+                VpnApp.UdpTunnel otherUdp = app.associate(stack + "/" + (user + 1))) {
             assertThat(echoes(own, BYTES - 1)).as(server).isTrue();
             await(server)
                     .atMost(LONG)
@@ -121,11 +121,11 @@ final class WaysInTest {
             assertThat(counted).as(server).isEqualTo(new TrafficReading.Bytes(BYTES + 100, BYTES + 100));
 
             long start = System.nanoTime();
-            lab.driver.removeUsers(way, List.of(user));
+            lab.driver.removeUsers(stack, List.of(user));
             awaitClosed(own);
             System.out.printf(
                     "%s %s: served %d each way, counted %s, cut in %d ms%n",
-                    app.format, way, BYTES + 100, counted, (System.nanoTime() - start) / 1_000_000);
+                    app.format, stack, BYTES + 100, counted, (System.nanoTime() - start) / 1_000_000);
 
             lab.udpEcho.send(new DatagramPacket(new byte[1], 1, peer));
             assertThat(udp.receives(100)).as("%s gets no more UDP", server).isFalse();
@@ -136,11 +136,11 @@ final class WaysInTest {
 
     @ParameterizedTest
     @EnumSource(names = {"XRAY", "SING_BOX", "MIHOMO"})
-    void anAppFallsBackWhenTheFirstWayIsClosed(SubscriptionFormat format) throws Exception {
+    void anAppFallsBackWhenTheFirstProtocolIsBlocked(SubscriptionFormat format) throws Exception {
         long user = nextUser.getAndIncrement();
         var spare = (ProfileEntry.Server) lab.admit("grpc-reality", user);
         var closed = new InboundEndpoint(
-                WaysFixture.HOST, 1, "a.test", spare.target().publicKey(), "ab");
+                ProtocolFixture.HOST, 1, "a.test", spare.target().publicKey(), "ab");
         List<ProfileEntry> group = List.of(
                 new ProfileEntry.Server("usual", closed, spare.account(), "eu"),
                 new ProfileEntry.Server("spare", spare.target(), spare.account(), "eu"));
@@ -169,10 +169,10 @@ final class WaysInTest {
         String forged = "\"headers\":{\"X-Forwarded-For\":\"192.0.2.1\"},\"path\":";
         try (VpnApp app =
                 new VpnApp(SubscriptionFormat.XRAY, entries, directory, text -> text.replace("\"path\":", forged))) {
-            for (String way : List.of("vmess-ws", "xhttp-tls")) {
-                try (Socket socket = open(app, way + "/1")) {
+            for (String stack : List.of("vmess-ws", "xhttp-tls")) {
+                try (Socket socket = open(app, stack + "/1")) {
                     assertThat(echoes(socket, 1)).isTrue();
-                    lab.driver.removeUsers(way, List.of(1L));
+                    lab.driver.removeUsers(stack, List.of(1L));
                     awaitClosed(socket);
                 }
             }
@@ -189,7 +189,7 @@ final class WaysInTest {
     /** Sends one gRPC message that holds a VLESS request to the echo server. */
     private String grpcRequest(String header) throws IOException {
         String message =
-                "0000000020" + "0a1e" + "00" + WaysFixture.credential(5).replace("-", "")
+                "0000000020" + "0a1e" + "00" + ProtocolFixture.credential(5).replace("-", "")
                         + "0001%04x017f000001".formatted(lab.echo.getLocalPort()) + "70696e67";
         Path body = Files.write(directory.resolve("grpc"), HexFormat.of().parseHex(message));
         String command =
@@ -233,8 +233,9 @@ final class WaysInTest {
 
     @Test
     void aNewAgentFindsEveryAccountAndABadKeyNeverReachesTheCore() throws Exception {
-        Map<Long, String> many =
-                LongStream.range(1000, 1500).boxed().collect(Collectors.toMap(user -> user, WaysFixture::credential));
+        Map<Long, String> many = LongStream.range(1000, 1500)
+                .boxed()
+                .collect(Collectors.toMap(user -> user, ProtocolFixture::credential));
         lab.driver.addUsers("ss-256", many);
         lab.driver.addUsers("ss-256", Map.of(3L, " 2022-blake3-aes-256-gcm c2hvcnQ="));
         lab.driver.addUsers("ss-old", Map.of(4L, " aes-128-gcm two words"));
@@ -243,7 +244,7 @@ final class WaysInTest {
         assertThat(served)
                 .hasSameSizeAs(lab.specs)
                 .allSatisfy((_, each) -> assertThat(each.users())
-                        .containsEntry(VpnDriver.PROBE_USER, WaysFixture.PROBE)
+                        .containsEntry(VpnDriver.PROBE_USER, ProtocolFixture.PROBE)
                         .doesNotContainKey(3L))
                 .hasEntrySatisfying("ss-256", each -> assertThat(each.users()).containsAllEntriesOf(many))
                 .hasEntrySatisfying(
@@ -271,15 +272,15 @@ final class WaysInTest {
     }
 
     @Test
-    void everyWayPassesQuickAndFullProbes() {
+    void everyProtocolPassesQuickAndFullProbes() {
         try (var prober = prober()) {
-            for (String credential : List.of("", WaysFixture.PROBE)) {
+            for (String credential : List.of("", ProtocolFixture.PROBE)) {
                 ProbeRequest.Builder request = ProbeRequest.newBuilder();
                 lab.specs.forEach((id, spec) -> request.addTargetsBuilder()
                         .setInbound(id)
                         .setOwn(true)
                         .setCredential(credential)
-                        .setEndpoint(EndpointItems.item(InboundEndpoint.direct(WaysFixture.HOST, spec))));
+                        .setEndpoint(EndpointItems.item(InboundEndpoint.direct(ProtocolFixture.HOST, spec))));
                 await().atMost(LONG).untilAsserted(() -> {
                     CompletableFuture<ProbeReport> answer = new CompletableFuture<>();
                     prober.start(request.build(), answer::complete);
@@ -293,20 +294,20 @@ final class WaysInTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"vision", "xhttp-reality", "ws-tls", "upgrade-tls", "trojan-shared", "grpc-tls"})
-    void oneLateClientHelloOnASharedPortDoesNotFailAProbe(String way) {
-        var direct = InboundEndpoint.direct(WaysFixture.HOST, Objects.requireNonNull(lab.specs.get(way)));
+    void oneLateClientHelloOnASharedPortDoesNotFailAProbe(String stack) {
+        var direct = InboundEndpoint.direct(ProtocolFixture.HOST, Objects.requireNonNull(lab.specs.get(stack)));
         await().atMost(LONG).untilAsserted(() -> {
             try (var relay = new LateHelloRelay(direct.port());
                     var prober = prober()) {
                 ProbeRequest.Builder request = ProbeRequest.newBuilder();
                 request.addTargetsBuilder()
-                        .setInbound(way)
+                        .setInbound(stack)
                         .setOwn(true)
-                        .setCredential(WaysFixture.PROBE)
+                        .setCredential(ProtocolFixture.PROBE)
                         .setEndpoint(EndpointItems.item(direct).toBuilder().setPort(relay.port()));
                 CompletableFuture<ProbeReport> answer = new CompletableFuture<>();
                 prober.start(request.build(), answer::complete);
-                assertThat(answer.get().getOutcomesMap()).containsEntry(way, ProbeOutcome.PASSED);
+                assertThat(answer.get().getOutcomesMap()).containsEntry(stack, ProbeOutcome.PASSED);
             }
         });
     }
@@ -333,7 +334,7 @@ final class WaysInTest {
     }
 
     private Socket connect(VpnApp app, String server) throws IOException {
-        return app.connect(server, WaysFixture.HOST, lab.echo.getLocalPort());
+        return app.connect(server, ProtocolFixture.HOST, lab.echo.getLocalPort());
     }
 
     /** Echoes a datagram, and returns the address from which the core sent it. */

@@ -13,8 +13,8 @@ import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.InboundTls;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.model.vpn.WayIn;
 import dev.covey.pki.ca.PlaceholderCertificate;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.pki.x509.P256Key;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What the API accepts as a way in, and what it keeps from the core. */
 @Timeout(60)
-final class WaysApiTest {
+final class ProtocolsApiTest {
 
     private static final String SELF = "/v1/clusters/self/";
     private static final String SITE = "'masquerade': 'www.example.org'";
@@ -125,7 +125,7 @@ final class WaysApiTest {
     }
 
     @Test
-    void aUserGetsEachWayOfARouteAtItsAdvertisedAddress() {
+    void aUserGetsEachProtocolOfARouteAtItsAdvertisedAddress() {
         SubscriptionFixture cluster = new SubscriptionFixture().worker("w").user(1);
         cluster.seed.route("eu");
         cluster.inbound("a", "Spare", "w", "eu").inbound("b", "Usual", "w", "eu");
@@ -187,13 +187,13 @@ final class WaysApiTest {
     }
 
     @Test
-    void aRowFromBeforeThereWereWaysIsVlessWithReality() {
+    void aRowThatNamesNoProtocolIsVlessWithReality() {
         String row =
                 "{'settings': {'node': 'n', 'port': 443, %s}, 'protocol': 'vlessReality', 'privateKey': {'box': ''}, 'publicKey': '%s', 'shortIds': ['ab']}"
                         .formatted(SITE, "k".repeat(43));
         InboundSettings settings =
                 Json.read(Json.utf8(row.replace('\'', '"')), InboundSpec.class).settings();
-        assertThat(settings.way()).isEqualTo(WayIn.DEFAULT);
+        assertThat(settings.stack()).isEqualTo(ProtocolStack.DEFAULT);
         assertThat(settings.enabled()).isTrue();
     }
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param path the HTTP path, or the name of the gRPC service; empty for TCP
  * @param cipher for Shadowsocks, otherwise empty
  */
-public record WayIn(Protocol protocol, Transport transport, Security security, String path, String cipher) {
+public record ProtocolStack(Protocol protocol, Transport transport, Security security, String path, String cipher) {
 
     /** The ciphers of Shadowsocks that can tell users apart, the default first. */
     public static final List<String> CIPHERS = List.of(
@@ -26,7 +26,8 @@ public record WayIn(Protocol protocol, Transport transport, Security security, S
             "xchacha20-ietf-poly1305");
 
     /** VLESS over TCP with Reality. */
-    public static final WayIn DEFAULT = new WayIn(Protocol.VLESS, Transport.TCP, Security.REALITY, "", "");
+    public static final ProtocolStack DEFAULT =
+            new ProtocolStack(Protocol.VLESS, Transport.TCP, Security.REALITY, "", "");
 
     private static final Pattern UUID_FORM = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -69,7 +70,7 @@ public record WayIn(Protocol protocol, Transport transport, Security security, S
         NONE
     }
 
-    public WayIn {
+    public ProtocolStack {
         if (protocol == Protocol.SHADOWSOCKS) {
             FieldChecks.require(transport == Transport.TCP, "transport", "must be tcp for Shadowsocks.");
             FieldChecks.require(security == Security.NONE, "security", "must be none for Shadowsocks.");

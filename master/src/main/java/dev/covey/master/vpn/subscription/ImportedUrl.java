@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param url the link without its suffix; secret
  * @param document what is served in place of a profile
  */
-public record OldLink(String url, Optional<PanelDocument> document) {
+public record ImportedUrl(String url, Optional<PanelDocument> document) {
     /** Users learn their new link only once the cluster has published an address for it. */
     ProfileUrls shown(ProfileUrls own) {
         return own.stable() ? own : new ProfileUrls(url, false, List.of());
@@ -18,6 +18,6 @@ public record OldLink(String url, Optional<PanelDocument> document) {
 
     @Override
     public String toString() {
-        return "OldLink[" + document + "]";
+        return "ImportedUrl[" + document + "]";
     }
 }

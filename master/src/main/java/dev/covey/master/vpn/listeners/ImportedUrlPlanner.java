@@ -35,25 +35,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Decides on which of a node's listeners each URL of the imported panels is answered. */
-public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus> node) {
+public record ImportedUrlPlanner(Resources resources, Resource<NodeSpec, NodeStatus> node) {
     /** The prefixes of the rows that a plan depends on. */
     public static final List<String> INPUTS = Stream.of(
                     VpnKinds.PANEL, CoreKinds.CLUSTER, CoreKinds.NODE, VpnKinds.INBOUND, ElasticKinds.LOAD_BALANCER)
             .map(Key::specPrefix)
             .toList();
 
-    /** The kinds whose listeners can answer old links or pass them on. */
+    /** The kinds whose listeners can answer imported subscription URLs or pass them on. */
     private static final List<Type<?, ?>> LISTENERS =
             List.of(CoreKinds.NODE, CoreKinds.OWN_CLUSTER, VpnKinds.INBOUND, ElasticKinds.LOAD_BALANCER);
 
-    private static final Logger LOG = LoggerFactory.getLogger(OldLinkPlanner.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ImportedUrlPlanner.class);
 
     /** Returns what the node needs to answer. It holds no signing secret, because only masters verify tokens. */
     public List<PanelItem> items(SecretUnsealer unsealer) {
         return panels().map(panel -> item(panel, unsealer)).toList();
     }
 
-    /** Returns the ports at which apps reach the node's old links. */
+    /** Returns the ports at which apps reach the node's imported subscription URLs. */
     public List<Integer> publicPorts() {
         return urls().filter(url -> !url.isLoopback() && listener(url) != Listener.NONE)
                 .map(PanelUrl::port)
@@ -63,7 +63,9 @@ public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus>
 
     /** Returns what the inbound or the sites on a port of a node must pass on, if anything. */
     public static Optional<LinkRelayItem> relay(Resources resources, String node, int port) {
-        return resources.get(CoreKinds.NODE, node).flatMap(found -> new OldLinkPlanner(resources, found).relay(port));
+        return resources
+                .get(CoreKinds.NODE, node)
+                .flatMap(found -> new ImportedUrlPlanner(resources, found).relay(port));
     }
 
     private Optional<LinkRelayItem> relay(int port) {
@@ -75,7 +77,7 @@ public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus>
                 .filter(hosts -> !hosts.isEmpty())
                 .map(hosts -> LinkRelayItem.newBuilder()
                         .addAllHosts(hosts)
-                        .setPort(NodePorts.oldLinks(node.spec().ports()))
+                        .setPort(NodePorts.importedUrls(node.spec().ports()))
                         .build());
     }
 
@@ -100,7 +102,7 @@ public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus>
                     .setListener(listener)
                     .setPort(
                             listener == Listener.RELAYED
-                                    ? NodePorts.oldLinks(node.spec().ports())
+                                    ? NodePorts.importedUrls(node.spec().ports())
                                     : url.port());
         }
         try {

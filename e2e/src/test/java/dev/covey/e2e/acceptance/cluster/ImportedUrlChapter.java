@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A user holds only the link of a master that is then swapped out, as is its successor. */
-final class OldLinkChapter {
+final class ImportedUrlChapter {
 
     private static final Duration SHORT = Duration.ofSeconds(30);
     private static final String AUTHORITIES = "/var/lib/covey/pki/authorities.crt";
@@ -29,7 +29,7 @@ final class OldLinkChapter {
     private final LabHost phone;
     private final String pins;
 
-    OldLinkChapter(VpnTestCluster cluster, String app) {
+    ImportedUrlChapter(VpnTestCluster cluster, String app) {
         this.cluster = cluster;
         this.machines = cluster.machines();
         this.app = app;
@@ -37,7 +37,7 @@ final class OldLinkChapter {
         this.second = cluster.workers().getFirst();
         this.third = cluster.workers().getLast();
         this.phone = cluster.outsider("phone", 12);
-        this.pins = Stream.of(first, second, third).map(OldLinkChapter::pin).collect(Collectors.joining(";"));
+        this.pins = Stream.of(first, second, third).map(ImportedUrlChapter::pin).collect(Collectors.joining(";"));
     }
 
     private static String pin(LabHost node) {

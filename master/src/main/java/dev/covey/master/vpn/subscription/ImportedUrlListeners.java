@@ -21,16 +21,16 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
- * Keeps the ports of old links open on a master or a worker. During a takeover, while a panel is disabled or its port
- * is still in use, it checks twice a second. Thread-safe.
+ * Keeps the ports of imported subscription URLs open on a master or a worker. During a takeover, while a panel is
+ * disabled or its port is still in use, it checks twice a second. Thread-safe.
  */
-public final class OldLinkListeners implements AutoCloseable {
+public final class ImportedUrlListeners implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
     private static final Duration TAKEOVER_INTERVAL = Duration.ofMillis(500);
     private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
     private final Supplier<List<PanelItem>> panels;
-    private final OldLinkTable table;
+    private final ImportedUrlTable table;
     private final String host;
     private final Clock clock;
     private final ListenerSet plain;
@@ -43,14 +43,14 @@ public final class OldLinkListeners implements AutoCloseable {
      *
      * @param template how to listen with TLS, apart from the port
      */
-    public OldLinkListeners(
+    public ImportedUrlListeners(
             Supplier<List<PanelItem>> panels,
             SubscriptionRoute route,
             EmbeddedHttpServer.Listen template,
             Clock clock,
             TaskRunner tasks) {
         this.panels = panels;
-        this.table = route.oldLinks();
+        this.table = route.importedUrls();
         this.host = template.host();
         this.clock = clock;
         Function<Optional<SSLContext>, ListenerSet> listeners = tls -> new ListenerSet(
@@ -76,7 +76,7 @@ public final class OldLinkListeners implements AutoCloseable {
     /** Returns whether a takeover is under way. */
     private synchronized boolean apply() {
         List<PanelItem> items = panels.get();
-        List<OldLinkAddress> all = table.update(items);
+        List<ImportedUrlAddress> all = table.update(items);
         List<String> busy = Stream.concat(listen(plain, wanted(all, false)), listen(secure, wanted(all, true)))
                 .sorted()
                 .toList();
@@ -91,9 +91,9 @@ public final class OldLinkListeners implements AutoCloseable {
         return wanted.stream().flatMap(address -> listeners.warning(address).stream());
     }
 
-    private Set<HostPort> wanted(List<OldLinkAddress> all, boolean tls) {
+    private Set<HostPort> wanted(List<ImportedUrlAddress> all, boolean tls) {
         Map<Integer, HostPort> byPort = new HashMap<>();
-        for (OldLinkAddress each : all) {
+        for (ImportedUrlAddress each : all) {
             boolean relayed = each.listener() == PanelUrlItem.Listener.RELAYED;
             if (each.url().tls() == tls && (relayed || each.listener() == PanelUrlItem.Listener.OWN)) {
                 byPort.merge(
@@ -105,18 +105,19 @@ public final class OldLinkListeners implements AutoCloseable {
         return Set.copyOf(byPort.values());
     }
 
-    private Optional<String> warning(OldLinkAddress address) {
+    private Optional<String> warning(ImportedUrlAddress address) {
         PanelUrl url = address.url();
         if (address.listener() == PanelUrlItem.Listener.NONE) {
             return Optional.of(
-                    "It does not answer the old links at %s, because Covey uses port %d for something that cannot share it. Move that, or the links with 'covey panel update'."
+                    "It does not answer the imported subscription URLs at %s, because Covey uses port %d for something that cannot share it. Move that, or the links with 'covey panel update'."
                             .formatted(url.host(), url.port()));
         }
         return address.certificate()
                 .map(held -> held.certificate().getNotAfter().toInstant())
                 .filter(end -> url.tls() && end.minus(EXPIRY_WARNING).isBefore(clock.instant()))
-                .map(end -> "The certificate of the old links at %s ends at %s. Replace it with 'covey panel update'."
-                        .formatted(url.host(), end));
+                .map(end ->
+                        "The certificate of the imported subscription URLs at %s ends at %s. Replace it with 'covey panel update'."
+                                .formatted(url.host(), end));
     }
 
     /** Says what an operator must fix. */

@@ -11,20 +11,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The old links that this node answers at the moment, and their certificates. Thread-safe. */
-public final class OldLinkTable {
+/** The imported subscription URLs that this node answers at the moment, and their certificates. Thread-safe. */
+public final class ImportedUrlTable {
     private final InstantSource clock;
     private List<PanelItem> panels = List.of();
-    private volatile List<OldLinkAddress> addresses = List.of();
+    private volatile List<ImportedUrlAddress> addresses = List.of();
 
-    /** Creates an empty table, which {@link OldLinkListeners} fills. */
-    public OldLinkTable(InstantSource clock) {
+    /** Creates an empty table, which {@link ImportedUrlListeners} fills. */
+    public ImportedUrlTable(InstantSource clock) {
         this.clock = clock;
     }
 
-    synchronized List<OldLinkAddress> update(List<PanelItem> now) {
+    synchronized List<ImportedUrlAddress> update(List<PanelItem> now) {
         if (!now.equals(panels)) {
-            addresses = now.stream().flatMap(OldLinkAddress::of).toList();
+            addresses = now.stream().flatMap(ImportedUrlAddress::of).toList();
             panels = now;
         }
         return addresses;
@@ -49,12 +49,12 @@ public final class OldLinkTable {
      * Returns what a request would ask of each panel on a listener. Panels answer under any host name, so the name only
      * chooses among them.
      */
-    List<SubscriptionRequest> read(ApiRequest request, Predicate<OldLinkAddress> onListener) {
-        List<OldLinkAddress> fitting = addresses.stream()
+    List<SubscriptionRequest> read(ApiRequest request, Predicate<ImportedUrlAddress> onListener) {
+        List<ImportedUrlAddress> fitting = addresses.stream()
                 .filter(onListener)
                 .filter(each -> each.read(request).isPresent())
                 .toList();
-        List<OldLinkAddress> named = fitting.stream()
+        List<ImportedUrlAddress> named = fitting.stream()
                 .filter(each -> each.url().hasHost(host(request)))
                 .toList();
         Map<String, SubscriptionRequest> byToken = new LinkedHashMap<>();

@@ -50,7 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 
 /** A real core with every way in, most of them on one port, beside a masquerade site and echo servers. */
-final class WaysFixture implements AutoCloseable {
+final class ProtocolFixture implements AutoCloseable {
 
     static final String HOST = "127.0.0.1";
     static final String PROBE = "00000000-0000-4000-8000-000000000099";
@@ -72,7 +72,7 @@ final class WaysFixture implements AutoCloseable {
     private final RealityKeys keys = RealityKeys.generate(IdGenerator.secure()::secret);
     private final int sitePort = VpnApp.freePort();
 
-    WaysFixture(Path directory) throws IOException {
+    ProtocolFixture(Path directory) throws IOException {
         this.directory = directory;
         driver = newDriver();
         Thread.ofVirtual().start(this::echoStreams);
@@ -126,13 +126,13 @@ final class WaysFixture implements AutoCloseable {
                         "serverNames",
                         words.contains("none") ? List.of() : List.of(words.getLast())));
         String serverKey =
-                Base64.getEncoder().encodeToString(new byte[settings.way().keyBytes()]);
+                Base64.getEncoder().encodeToString(new byte[settings.stack().keyBytes()]);
         InboundSpec spec = new InboundSpec(
                 settings, new SealedSecret(""), reality ? keys.publicKey() : serverKey, List.of("", "ab"));
         InboundItem.Builder item = InboundItem.newBuilder()
                 .setId(id)
                 .setPort(port)
-                .setWay(EndpointItems.item(settings.way()))
+                .setStack(EndpointItems.item(settings.stack()))
                 .addAllServerNames(settings.serverNames())
                 .setMasqueradeHost("localhost")
                 .setMasqueradePort(sitePort)
@@ -140,7 +140,7 @@ final class WaysFixture implements AutoCloseable {
                 .setPrivateKey(reality ? keys.privateKey() : serverKey)
                 .setEgress(EgressItem.newBuilder().addAllowedNetworks(HOST));
         if (words.contains("tls")) {
-            StoredCertificate held = certificates.computeIfAbsent(words.getLast(), WaysFixture::selfSigned);
+            StoredCertificate held = certificates.computeIfAbsent(words.getLast(), ProtocolFixture::selfSigned);
             spec = spec.withTls(new InboundTls(Optional.empty(), Optional.of(held), true, "", ""));
             item.setCertificate(held.chain()).setPrivateKey(held.key().box());
         }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param panel its id
  * @param port where the node listens for it
  */
-record OldLinkAddress(
+record ImportedUrlAddress(
         String panel,
         PanelSpec.Software software,
         PanelUrl url,
@@ -72,13 +72,13 @@ record OldLinkAddress(
     private static final Map<String, PanelDocument> DOCUMENTS =
             Map.of("info", PanelDocument.INFO, "usage", PanelDocument.USAGE, "outline", PanelDocument.OUTLINE);
 
-    static Stream<OldLinkAddress> of(PanelItem panel) {
+    static Stream<ImportedUrlAddress> of(PanelItem panel) {
         var software = EnumNames.parse("software", panel.getSoftware(), PanelSpec.Software.class);
         Optional<TlsCredentials> certificate = Optional.of(panel.getChain())
                 .filter(chain -> !chain.isEmpty())
                 .map(chain -> CertificateFiles.read(chain, panel.getKey()));
         return panel.getUrlsList().stream()
-                .map(each -> new OldLinkAddress(
+                .map(each -> new ImportedUrlAddress(
                         panel.getId(),
                         software,
                         PanelUrl.parse(each.getUrl()),
@@ -108,8 +108,10 @@ record OldLinkAddress(
                 .filter(word -> SubscriptionFormat.of(word).isPresent())
                 .or(() -> bySuffix)
                 .or(url::format);
-        return Optional.of(plain.byOldLink(
-                new OldLink(link(request), document), format, plain.userAgent().filter(this::choosesFormatBy)));
+        return Optional.of(plain.byImportedUrl(
+                new ImportedUrl(link(request), document),
+                format,
+                plain.userAgent().filter(this::choosesFormatBy)));
     }
 
     /**
