@@ -2,10 +2,10 @@ package dev.covey.e2e.acceptance.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.FencedCodeBlock;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.LabHost;
-import dev.covey.e2e.lab.NamespaceLab;
 import dev.covey.e2e.lab.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,10 +16,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs what the documents tell people to type, in the order in which they are read. */
 final class DocumentedCommandsTest {
@@ -40,6 +44,9 @@ final class DocumentedCommandsTest {
     private static final Duration BOUND = Duration.ofMinutes(3);
     private static final Duration READY = Duration.ofMinutes(5);
     private static final String END = "exit=";
+
+    @RegisterExtension
+    static final ClassCluster<Stage> CLUSTER = new ClassCluster<>(Stage::new);
 
     @Test
     void everyCodeBlockDeclaresItsLanguage() throws IOException {
@@ -89,46 +96,57 @@ final class DocumentedCommandsTest {
         return all;
     }
 
-    @Test
-    @Tag("acceptance")
-    void everyCommandDoesWhatItsDocumentSays() throws IOException {
+    /** A block of a document, or a command of a comparison. */
+    record Step(String name, boolean background, Consumer<Stage> action) {
+        Step(FencedCodeBlock fence) {
+            this(fence.place(), fence.has("background"), stage -> stage.play(fence));
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static List<Step> steps() throws IOException {
         List<FencedCodeBlock> run = new ArrayList<>();
         for (Path document : documents()) {
             FencedCodeBlock.of(document).stream().filter(FencedCodeBlock::run).forEach(run::add);
         }
-        try (NamespaceLab lab = NamespaceLab.open()) {
-            Stage stage = new Stage(lab);
-            List<String> wrong = new ArrayList<>();
-            run.stream().filter(f -> !f.has("last")).forEach(f -> tried(stage, f, wrong));
-            for (Path document : comparisons()) {
-                ComparisonRow.of(document).stream()
-                        .flatMap(row -> row.commands().stream())
-                        .forEach(command -> stage.compare(command, wrong));
-            }
-            run.stream().filter(f -> f.has("last")).forEach(f -> tried(stage, f, wrong));
-            assertThat(wrong).as(() -> String.join("\n\n", wrong)).isEmpty();
+        List<Step> steps = new ArrayList<>();
+        run.stream().filter(f -> !f.has("last")).map(Step::new).forEach(steps::add);
+        for (Path document : comparisons()) {
+            ComparisonRow.of(document).stream()
+                    .flatMap(row -> row.commands().stream())
+                    .forEach(command -> steps.add(new Step(command, false, stage -> stage.compare(command))));
         }
+        run.stream().filter(f -> f.has("last")).map(Step::new).forEach(steps::add);
+        return steps;
     }
 
     /** One wrong document does not hide the next; without a cluster there is no next. */
-    private static void tried(Stage stage, FencedCodeBlock fence, List<String> wrong) {
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("steps")
+    @Tag("acceptance")
+    void everyCommandDoesWhatItsDocumentSays(Step step) {
+        Stage stage = CLUSTER.get();
         try {
-            stage.play(fence);
-        } catch (AssertionError e) {
-            if (fence.has("background")) {
-                throw e;
+            step.action().accept(stage);
+        } catch (RuntimeException | AssertionError e) {
+            if (step.background() || e instanceof RuntimeException) {
+                CLUSTER.skipRemainingTests(step.name());
             }
-            wrong.add(String.valueOf(e.getMessage()));
+            throw e;
         }
     }
 
     /** The machines that the documents speak of. */
-    private static final class Stage {
+    static final class Stage {
         private final TestMachines machines;
         private final Map<String, LabHost> hosts = new LinkedHashMap<>();
 
-        Stage(NamespaceLab lab) {
-            machines = new TestMachines(lab);
+        Stage(TestMachines machines) {
+            this.machines = machines;
             LabHost one = host("one", 1);
             LabHost frankfurt = host("frankfurt", 7);
             host("bare", 9);
@@ -189,12 +207,10 @@ final class DocumentedCommandsTest {
         }
 
         /** A command of a comparison, for the node that the documents speak of. */
-        void compare(String command, List<String> wrong) {
+        void compare(String command) {
             String printed =
                     at("one").tried(BOUND, command.replace("NODE", "frankfurt") + " < /dev/null; echo " + END + "$?");
-            if (!printed.strip().endsWith(END + "0")) {
-                wrong.add(command + "\nsaid\n" + printed);
-            }
+            assertThat(printed.strip()).as(command + "\nsaid\n" + printed).endsWith(END + "0");
         }
 
         private void start(FencedCodeBlock fence, LabHost host) {

@@ -3,6 +3,7 @@ package dev.covey.e2e.acceptance.cluster;
 import static dev.covey.e2e.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.PodmanSetup;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.LabHost;
@@ -13,68 +14,31 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /** Deletes running clusters, checks what is left on their machines, and restores one. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ClusterDeletionOnHostsTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final String PASSPHRASE = " --passphrase-file /root/passphrase";
 
+    record Hosts(TestMachines machines, LabHost console, LabHost master, LabHost worker, RunningProcess first) {}
+
+    @RegisterExtension
+    static final ClassCluster<Hosts> CLUSTER =
+            new ClassCluster<Hosts>(ClusterDeletionOnHostsTest::start).skipAfterFailure();
+
+    /** Has a lab of its own, which closes before the cluster of the other tests starts. */
     @Test
-    void aLinkedClusterIsDeletedAndRestoredWithItsWorkerAndDisks() {
-        TestMachines.needPodman();
-        Assumptions.assumeTrue(Files.exists(Path.of("/dev/fuse")), "needs /dev/fuse");
-        TestMachines.play(machines -> {
-            LabHost console = machines.host("console", 1);
-            LabHost master = machines.host("master", 2);
-            LabHost worker = machines.host("worker", 3);
-            TestMachines.ready(console, machines.start(console, "node", "create office --no-worker"));
-            RunningProcess first = TestMachines.ready(master, machines.start(master, "node", "create lab --no-worker"));
-            PodmanSetup.prepare(worker);
-            join(machines, master, worker, "worker");
-            startWorkloads(machines, master, worker);
-            link(machines, console, master);
-            master.run("mkdir /root/files");
-            machines.start(master, "mount", "config mount /root/files");
-            until("files are mounted", () -> Files.exists(master.path("/root/files/shared")));
-            assertThat(machines.tried(master, "cluster delete lab --yes")).contains("covey backup schedule");
-            scheduleBackups(machines, master);
-            assertThat(machines.tried(master, "backup save --to /root/files")).contains("disappear when Covey stops");
-
-            assertThat(machines.covey(console, "cluster delete office --plan --cluster lab"))
-                    .contains("console")
-                    .doesNotContain("anna");
-            assertThat(machines.covey(master, "cluster delete lab --plan"))
-                    .contains("worker", "door", "anna", "counter", "firewall");
-            assertThat(machines.tried(master, "cluster delete lab")).contains("--yes");
-            assertThat(machines.covey(console, confirmation(machines, console, master) + " --cluster lab"))
-                    .contains("covey backup restore /root/backups/")
-                    .doesNotContain("does not respond");
-            // The master runs on for some seconds, but the backup would miss this write.
-            assertThat(master.tried(BOUND, "touch /root/files/late")).containsAnyOf("Read-only", "not connected");
-            master.run("umount /root/files");
-            assertThat(first.await(BOUND)).isZero();
-            assertRetired(machines, master);
-            assertRetired(machines, worker);
-
-            JsonNode card = TestMachines.answer(console, "/v1/clusters").at("/items/1");
-            assertThat(card.at("/status/state").asString()).isEqualTo("Archived");
-            machines.covey(
-                    master, card.at("/deletion/restoreCommand").asString().substring("covey ".length()) + PASSPHRASE);
-            join(machines, master, worker, "worker");
-            awaitWorkloads(worker, 2);
-            assertThat(machines.covey(master, "user list")).contains("anna");
-            link(machines, console, master);
-            assertThat(machines.covey(console, "nodes --cluster lab")).contains("worker");
-            machines.covey(console, "cluster unlink lab --forget --yes");
-        });
-    }
-
-    @Test
+    @Order(1)
     @Tag("long")
     void standbysStopAndASharedWitnessStaysForItsOtherCluster() {
         TestMachines.play(machines -> {
@@ -104,6 +68,85 @@ final class ClusterDeletionOnHostsTest {
             machines.covey(one, "uninstall --yes");
             assertThat(one.path("/var/lib/covey")).doesNotExist();
         });
+    }
+
+    @Test
+    @Order(2)
+    void aDeletionNeedsABackupOutsideTheCluster() {
+        TestMachines machines = CLUSTER.get().machines();
+        LabHost master = CLUSTER.get().master();
+        assertThat(machines.tried(master, "cluster delete lab --yes")).contains("covey backup schedule");
+        scheduleBackups(machines, master);
+        assertThat(machines.tried(master, "backup save --to /root/files")).contains("disappear when Covey stops");
+    }
+
+    @Test
+    @Order(3)
+    void aPlanListsWhatTheNamedClusterWouldLose() {
+        TestMachines machines = CLUSTER.get().machines();
+        LabHost console = CLUSTER.get().console();
+        LabHost master = CLUSTER.get().master();
+        assertThat(machines.covey(console, "cluster delete office --plan --cluster lab"))
+                .contains("console")
+                .doesNotContain("anna");
+        assertThat(machines.covey(master, "cluster delete lab --plan"))
+                .contains("worker", "door", "anna", "counter", "firewall");
+    }
+
+    @Test
+    @Order(4)
+    void aLinkedClusterIsDeletedFromAllItsMachines() {
+        TestMachines machines = CLUSTER.get().machines();
+        LabHost console = CLUSTER.get().console();
+        LabHost master = CLUSTER.get().master();
+        LabHost worker = CLUSTER.get().worker();
+        assertThat(machines.tried(master, "cluster delete lab")).contains("--yes");
+        assertThat(machines.covey(console, confirmation(machines, console, master) + " --cluster lab"))
+                .contains("covey backup restore /root/backups/")
+                .doesNotContain("does not respond");
+        // The master runs on for some seconds, but the backup would miss this write.
+        assertThat(master.tried(BOUND, "touch /root/files/late")).containsAnyOf("Read-only", "not connected");
+        master.run("umount /root/files");
+        assertThat(CLUSTER.get().first().await(BOUND)).isZero();
+        assertRetired(machines, master);
+        assertRetired(machines, worker);
+    }
+
+    @Test
+    @Order(5)
+    void aDeletedClusterIsRestoredWithItsWorkerAndDisks() {
+        TestMachines machines = CLUSTER.get().machines();
+        LabHost console = CLUSTER.get().console();
+        LabHost master = CLUSTER.get().master();
+        LabHost worker = CLUSTER.get().worker();
+        JsonNode card = TestMachines.answer(console, "/v1/clusters").at("/items/1");
+        assertThat(card.at("/status/state").asString()).isEqualTo("Archived");
+        machines.covey(
+                master, card.at("/deletion/restoreCommand").asString().substring("covey ".length()) + PASSPHRASE);
+        join(machines, master, worker, "worker");
+        awaitWorkloads(worker, 2);
+        assertThat(machines.covey(master, "user list")).contains("anna");
+        link(machines, console, master);
+        assertThat(machines.covey(console, "nodes --cluster lab")).contains("worker");
+        machines.covey(console, "cluster unlink lab --forget --yes");
+    }
+
+    private static Hosts start(TestMachines machines) {
+        TestMachines.needPodman();
+        Assumptions.assumeTrue(Files.exists(Path.of("/dev/fuse")), "needs /dev/fuse");
+        LabHost console = machines.host("console", 1);
+        LabHost master = machines.host("master", 2);
+        LabHost worker = machines.host("worker", 3);
+        TestMachines.ready(console, machines.start(console, "node", "create office --no-worker"));
+        RunningProcess first = TestMachines.ready(master, machines.start(master, "node", "create lab --no-worker"));
+        PodmanSetup.prepare(worker);
+        join(machines, master, worker, "worker");
+        startWorkloads(machines, master, worker);
+        link(machines, console, master);
+        master.run("mkdir /root/files");
+        machines.start(master, "mount", "config mount /root/files");
+        until("files are mounted", () -> Files.exists(master.path("/root/files/shared")));
+        return new Hosts(machines, console, master, worker, first);
     }
 
     private static void join(TestMachines machines, LabHost master, LabHost host, String role) {

@@ -2,54 +2,78 @@ package dev.covey.e2e.acceptance.guests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.GuestLab;
-import dev.covey.e2e.acceptance.TestMachines;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Backups of a virtual machine and a container on one worker. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class GuestBackupTest {
     static final String VM_CONTENT = "cat /data/note; md5sum </data/random";
     static final String BOX_CONTENT = "cat /own /data/note; echo $WORD";
 
+    @RegisterExtension
+    static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<GuestLab>(GuestLab::underSystemd).skipAfterFailure();
+
     @Test
+    @Order(1)
     void deletedGuestsAreRestoredWithTheSameContent() {
-        TestMachines.play(machines -> {
-            GuestLab lab = GuestLab.underSystemd(machines);
-            createGuests(lab, "");
-            String content = lab.exec("vm", VM_CONTENT);
-            assertThat(lab.refused("backup instance save")).contains("no repository");
-            lab.covey("backup repository add local --to /root/backups --passphrase-file" + " /root/pass");
-            assertThat(lab.covey("backup instance save")).contains("Backed up 2 instances");
-            lab.covey("backup repository schedule local --instance vm");
-            lab.covey("instance delete vm --yes");
-            assertThat(lab.refused("backup instance save")).contains("There is no instance 'vm'");
-            lab.covey("instance delete box --yes");
-            lab.covey("volume delete data --yes");
+        GuestLab lab = CLUSTER.get();
+        createGuests(lab, "");
+        String content = lab.exec("vm", VM_CONTENT);
+        assertThat(lab.refused("backup instance save")).contains("no repository");
+        lab.covey("backup repository add local --to /root/backups --passphrase-file" + " /root/pass");
+        assertThat(lab.covey("backup instance save")).contains("Backed up 2 instances");
+        lab.covey("backup repository schedule local --instance vm");
+        lab.covey("instance delete vm --yes");
+        assertThat(lab.refused("backup instance save")).contains("There is no instance 'vm'");
+        lab.covey("instance delete box --yes");
+        lab.covey("volume delete data --yes");
 
-            lab.covey("backup instance restore vm vm");
-            lab.covey("backup instance restore box box");
-            assertThat(lab.covey("backup instance file vm /note")).isEqualToIgnoringWhitespace("kept");
-            assertThat(lab.covey("backup instance file box /data/note")).isEqualToIgnoringWhitespace("volume");
-            assertThat(lab.awaitExec("box", BOX_CONTENT)).isEqualTo("own\nvolume\nsesame");
-            lab.awaitBoot("vm");
-            assertThat(lab.exec("vm", VM_CONTENT)).isEqualTo(content);
-            assertThat(lab.api("volumes/data").path("instanceName").asString()).isEqualTo("box");
+        lab.covey("backup instance restore vm vm");
+        lab.covey("backup instance restore box box");
+        assertThat(lab.covey("backup instance file vm /note")).isEqualToIgnoringWhitespace("kept");
+        assertThat(lab.covey("backup instance file box /data/note")).isEqualToIgnoringWhitespace("volume");
+        assertThat(lab.awaitExec("box", BOX_CONTENT)).isEqualTo("own\nvolume\nsesame");
+        lab.awaitBoot("vm");
+        assertThat(lab.exec("vm", VM_CONTENT)).isEqualTo(content);
+        assertThat(lab.api("volumes/data").path("instanceName").asString()).isEqualTo("box");
+    }
 
-            assertThat(lab.covey("backup instance save"))
-                    .as("the schedule has taken the restored instance")
-                    .contains("Saved 'vm'")
-                    .as("8 MB of random data were saved before")
-                    .containsPattern("with [0-6]?[0-9]{1,3} KiB of new data");
-            lab.covey("backup repository schedule local --instance box");
-            lab.covey("instance rename box crate");
-            assertThat(lab.api("backup-repositories")
-                            .at("/items/0/schedule/instances/0")
-                            .asString())
-                    .isEqualTo("crate");
-            assertThat(machines.outputs() + lab.api("operations")).doesNotContain("sesame", "correct horse");
-        });
+    @Test
+    @Order(2)
+    void theNextBackupOfARestoredGuestIsIncremental() {
+        GuestLab lab = CLUSTER.get();
+        assertThat(lab.covey("backup instance save"))
+                .as("the schedule has taken the restored instance")
+                .contains("Saved 'vm'")
+                .as("8 MB of random data were saved before")
+                .containsPattern("with [0-6]?[0-9]{1,3} KiB of new data");
+    }
+
+    @Test
+    @Order(3)
+    void aScheduleFollowsARenamedInstance() {
+        GuestLab lab = CLUSTER.get();
+        lab.covey("backup repository schedule local --instance box");
+        lab.covey("instance rename box crate");
+        assertThat(lab.api("backup-repositories")
+                        .at("/items/0/schedule/instances/0")
+                        .asString())
+                .isEqualTo("crate");
+    }
+
+    @Test
+    @Order(4)
+    void noOutputOrOperationContainsASecret() {
+        GuestLab lab = CLUSTER.get();
+        assertThat(lab.machines.outputs() + lab.api("operations")).doesNotContain("sesame", "correct horse");
     }
 
     /** Creates "vm" and "box" with content that was never synced, and the file with a passphrase. */

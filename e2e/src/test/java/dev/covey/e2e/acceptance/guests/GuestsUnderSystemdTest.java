@@ -2,41 +2,37 @@ package dev.covey.e2e.acceptance.guests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.GuestLab;
-import dev.covey.e2e.acceptance.TestMachines;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Guests of a node that runs as a confined systemd service, through its restart and a shutdown. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class GuestsUnderSystemdTest {
 
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
 
-    @Test
-    void guestsOutliveTheServiceAndShutDownBeforeTheMachine() {
-        TestMachines.play(machines -> {
-            GuestLab lab = GuestLab.underSystemd(machines);
-            lab.covey("instance create db %s --class singleton --boot-order 1".formatted(GuestLab.TINY));
-            lab.covey("instance create app %s --boot-order 2".formatted(GuestLab.TINY));
-            aContainerWritesToItsVolume(lab);
-            lab.awaitBoot("db");
-            lab.awaitBoot("app");
-            outliveARestart(lab);
-            shutDownInReverseOrder(lab);
-            lab.master.powerOff();
-            lab.powerOn(lab.master);
-            lab.awaitBoot("db");
-            lab.awaitBoot("app");
-        });
-    }
+    @RegisterExtension
+    static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<GuestLab>(GuestLab::underSystemd).skipAfterFailure();
 
     /** The service has mounts of its own, and Podman must see the volume nevertheless. */
-    private static void aContainerWritesToItsVolume(GuestLab lab) {
+    @Test
+    @Order(1)
+    void aContainerWritesToItsVolume() {
+        GuestLab lab = CLUSTER.get();
+        // These boot meanwhile, for the next tests.
+        lab.covey("instance create db %s --class singleton --boot-order 1".formatted(GuestLab.TINY));
+        lab.covey("instance create app %s --boot-order 2".formatted(GuestLab.TINY));
         lab.covey("volume create data --size 300M");
         lab.covey("instance create box --image web --memory 64M --volume data:/data -- httpd -f");
         assertThat(lab.awaitExec("box", "busybox grep ' /data ' /proc/mounts")).contains("xfs");
@@ -44,7 +40,12 @@ final class GuestsUnderSystemdTest {
         lab.covey("instance delete box --yes");
     }
 
-    private static void outliveARestart(GuestLab lab) {
+    @Test
+    @Order(2)
+    void guestsOutliveARestartOfTheService() {
+        GuestLab lab = CLUSTER.get();
+        lab.awaitBoot("db");
+        lab.awaitBoot("app");
         String boot = lab.exec("app", BOOT_ID);
         String singletonBoot = lab.exec("db", BOOT_ID);
         lab.master.run(Duration.ofMinutes(1), "systemctl restart covey");
@@ -52,7 +53,10 @@ final class GuestsUnderSystemdTest {
         assertThat(lab.awaitExec("db", BOOT_ID)).isEqualTo(singletonBoot);
     }
 
-    private static void shutDownInReverseOrder(GuestLab lab) {
+    @Test
+    @Order(3)
+    void guestsShutDownInReverseOrderBeforeTheMachine() {
+        GuestLab lab = CLUSTER.get();
         List<String> ids = Stream.of("app", "db")
                 .map(name -> lab.api("instances/" + name).path("id").asString())
                 .toList();
@@ -73,5 +77,15 @@ final class GuestsUnderSystemdTest {
                 .hasSize(2)
                 .allMatch(line -> line.contains("Power down"));
         assertThat(lab.master.run("ls -tr " + logs)).containsSubsequence(ids);
+    }
+
+    @Test
+    @Order(4)
+    void guestsStartWithTheMachine() {
+        GuestLab lab = CLUSTER.get();
+        lab.master.powerOff();
+        lab.powerOn(lab.master);
+        lab.awaitBoot("db");
+        lab.awaitBoot("app");
     }
 }

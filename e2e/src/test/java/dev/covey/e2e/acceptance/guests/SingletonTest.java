@@ -3,86 +3,107 @@ package dev.covey.e2e.acceptance.guests;
 import static dev.covey.e2e.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.HeartbeatInstance;
 import dev.covey.e2e.acceptance.PodmanSetup;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A singleton moves from worker to worker as these are lost, and never runs on two at once. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SingletonTest {
 
-    @Test
-    void theOldSingletonStopsBeforeItsReplacementStarts() {
+    record Hosts(TestMachines machines, LabHost master, LabHost one, LabHost two) {}
+
+    @RegisterExtension
+    static final ClassCluster<Hosts> CLUSTER = new ClassCluster<Hosts>(SingletonTest::hosts).skipAfterFailure();
+
+    private static final Map<LabHost, RunningProcess> agents = new HashMap<>();
+
+    private final TestMachines machines = CLUSTER.get().machines();
+    private final LabHost master = CLUSTER.get().master();
+    private final LabHost one = CLUSTER.get().one();
+    private final LabHost two = CLUSTER.get().two();
+
+    private static Hosts hosts(TestMachines machines) {
         TestMachines.needPodman();
-        TestMachines.play(machines -> {
-            new Story(machines).run();
-        });
+        return new Hosts(machines, machines.host("master", 1), machines.host("one", 2), machines.host("two", 3));
     }
 
-    private static final class Story {
-        private final TestMachines machines;
-        private final LabHost master;
-        private final LabHost one;
-        private final LabHost two;
+    @Test
+    @Order(1)
+    void aSingletonStartsOnTheFirstWorker() {
+        TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
+        PodmanSetup.image(master, "/root/web.tar");
+        machines.covey(master, "image import web /root/web.tar");
+        machines.covey(master, "flavor create small --cpu 0.5 --memory 64MiB");
+        join(one);
+        until(
+                "the worker says what it has",
+                () -> machines.exit(master, "instance create db --class singleton" + HeartbeatInstance.RUN) == 0);
+        join(two);
+        until("it runs", () -> !HeartbeatInstance.of(one).isEmpty());
+    }
 
-        Story(TestMachines machines) {
-            this.machines = machines;
-            master = machines.host("master", 1);
-            one = machines.host("one", 2);
-            two = machines.host("two", 3);
-        }
+    @Test
+    @Order(2)
+    void itStopsOnAnUnpluggedWorkerBeforeItsReplacementStarts() {
+        one.unplug();
+        moves("unplugged", one, two);
+        one.plug();
+        until("what is left of it goes", () -> one.run("podman ps -aq").isBlank());
+    }
 
-        void run() {
-            TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
-            PodmanSetup.image(master, "/root/web.tar");
-            machines.covey(master, "image import web /root/web.tar");
-            machines.covey(master, "flavor create small --cpu 0.5 --memory 64MiB");
-            RunningProcess agent = joined(one);
-            until(
-                    "the worker says what it has",
-                    () -> machines.exit(master, "instance create db --class singleton" + HeartbeatInstance.RUN) == 0);
-            RunningProcess other = joined(two);
-            until("it runs", () -> !HeartbeatInstance.of(one).isEmpty());
+    @Test
+    @Order(3)
+    void itStopsUnderAFrozenAgentBeforeItsReplacementStarts() {
+        // The first move had the default lease, and the others have the shortest.
+        machines.covey(master, "cluster update --singleton-lease 8s");
+        int beats = HeartbeatInstance.of(two).size();
+        until("it runs on with the new lease", () -> HeartbeatInstance.of(two).size() > beats + 30);
 
-            one.unplug();
-            moves("unplugged", one, two);
-            one.plug();
-            until("what is left of it goes", () -> one.run("podman ps -aq").isBlank());
-            // The first move had the default lease, and the others have the shortest.
-            machines.covey(master, "cluster update --singleton-lease 8s");
-            int beats = HeartbeatInstance.of(two).size();
-            until(
-                    "it runs on with the new lease",
-                    () -> HeartbeatInstance.of(two).size() > beats + 30);
+        agent(two).signal("STOP");
+        moves("agent frozen", two, one);
+        agent(two).signal("CONT");
+        until("what is left of it goes", () -> two.run("podman ps -aq").isBlank());
+    }
 
-            other.signal("STOP");
-            moves("agent frozen", two, one);
-            other.signal("CONT");
-            until("what is left of it goes", () -> two.run("podman ps -aq").isBlank());
+    @Test
+    @Order(4)
+    void itStopsUnderAKilledAgentBeforeItsReplacementStarts() {
+        agent(one).signal("KILL");
+        moves("agent killed", one, two);
+        assertThat(machines.covey(master, "instance explain db")).contains("was on 'one' before");
+    }
 
-            agent.signal("KILL");
-            moves("agent killed", one, two);
-            assertThat(machines.covey(master, "instance explain db")).contains("was on 'one' before");
-        }
+    private static RunningProcess agent(LabHost worker) {
+        return Objects.requireNonNull(agents.get(worker));
+    }
 
-        private RunningProcess joined(LabHost host) {
-            PodmanSetup.prepare(host);
-            String string = machines.value(master, "join-info --role worker");
-            String join = "join --node-name %s %s".formatted(host.name(), string);
-            return TestMachines.ready(host, machines.start(host, "join", join));
-        }
+    private void join(LabHost host) {
+        PodmanSetup.prepare(host);
+        String string = machines.value(master, "join-info --role worker");
+        String join = "join --node-name %s %s".formatted(host.name(), string);
+        agents.put(host, TestMachines.ready(host, machines.start(host, "join", join)));
+    }
 
-        private static void moves(String how, LabHost from, LabHost to) {
-            double lost = HeartbeatInstance.now(from);
-            until("it runs elsewhere: " + how, () -> !HeartbeatInstance.of(to).isEmpty());
-            double last = HeartbeatInstance.of(from).getLast();
-            double first = HeartbeatInstance.of(to).getFirst();
-            System.out.printf("%s: ended after %.1f s, served again after %.1f s%n", how, last - lost, first - lost);
-            assertThat(last).as("the last sign of the old one").isLessThan(first);
-        }
+    private static void moves(String how, LabHost from, LabHost to) {
+        double lost = HeartbeatInstance.now(from);
+        until("it runs elsewhere: " + how, () -> !HeartbeatInstance.of(to).isEmpty());
+        double last = HeartbeatInstance.of(from).getLast();
+        double first = HeartbeatInstance.of(to).getFirst();
+        System.out.printf("%s: ended after %.1f s, served again after %.1f s%n", how, last - lost, first - lost);
+        assertThat(last).as("the last sign of the old one").isLessThan(first);
     }
 }

@@ -3,55 +3,34 @@ package dev.covey.e2e.acceptance.install;
 import static dev.covey.e2e.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.HostCondition;
 import dev.covey.e2e.lab.LabHost;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What dpkg does to a worker that runs from the .deb, with Debian 13's programs and systemd. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class DebianPackageTest {
     private static final Duration BOUND = Duration.ofMinutes(3);
     private static final String AGENT = "cat /var/lib/covey/run/ready";
 
+    record Worker(LabHost host, String install) {}
+
+    @RegisterExtension
+    static final ClassCluster<Worker> CLUSTER = new ClassCluster<Worker>(DebianPackageTest::start).skipAfterFailure();
+
+    /** Has a lab of its own, which closes before the cluster of the other tests starts. */
     @Test
-    void anUpgradeRestartsTheAgentAndARemovalLeavesNothingRunning() {
-        TestMachines.play(machines -> {
-            LabHost master = machines.host("master", 1);
-            LabHost worker = machines.host("worker", 2, HostCondition.DEBIAN_13);
-            machines.start(master, "create", "create lab --no-worker");
-            machines.startSite(master, 443);
-            // The class caches take a minute to make, and PackagedTest looks at them.
-            String install = "COVEY_WARM=no dpkg -i /root/packages/" + BuiltPackages.deb(worker, "0.1.0");
-            worker.startSystemd();
-            worker.run(BOUND, install);
-            worker.run(
-                    BOUND,
-                    "covey join --service --node-name worker  " + machines.value(master, "join-info --purposes vpn"));
-            machines.covey(master, "inbound create door --node worker --port 443 --masquerade 10.77.0.1:443");
-            until("Xray listens", () -> !worker.run("ss -Hltn sport = 443").isBlank());
-            String agent = worker.run(AGENT);
-            String xray = worker.run("pgrep -x xray");
-
-            assertThat(worker.run(BOUND, install)).contains("restarting covey.service");
-            until("a new agent is ready", () -> !worker.run(AGENT).equals(agent));
-            assertThat(worker.run("pgrep -x xray")).contains(xray);
-
-            worker.run(BOUND, "dpkg --remove covey");
-            assertThat(worker.run(
-                            "pgrep -l -r R,S,D 'xray|java'; nft list tables; ls /etc/systemd/system | grep covey; :"))
-                    .isEmpty();
-            assertThat(worker.path("/var/lib/covey/node.json")).exists();
-
-            worker.run(BOUND, "dpkg --purge covey");
-            assertThat(worker.run("ls /var/lib /usr/lib | grep covey; :")).isEmpty();
-        });
-    }
-
-    @Test
+    @Order(1)
     void aPurgeKeepsWhatMayBeTheOnlyCopy() {
         TestMachines.play(machines -> {
             LabHost host = machines.host("one", 1);
@@ -72,5 +51,52 @@ final class DebianPackageTest {
             assertThat(host.run("ls /srv/nodes").lines()).containsExactly("backups", "guests", "master", "reused");
             assertThat(said).contains("rm -r '/srv/nodes/master'");
         });
+    }
+
+    @Test
+    @Order(2)
+    void anUpgradeRestartsTheAgentButNotXray() {
+        LabHost worker = CLUSTER.get().host();
+        String agent = worker.run(AGENT);
+        String xray = worker.run("pgrep -x xray");
+
+        assertThat(worker.run(BOUND, CLUSTER.get().install())).contains("restarting covey.service");
+        until("a new agent is ready", () -> !worker.run(AGENT).equals(agent));
+        assertThat(worker.run("pgrep -x xray")).contains(xray);
+    }
+
+    @Test
+    @Order(3)
+    void aRemovalLeavesNothingRunningAndKeepsTheData() {
+        LabHost worker = CLUSTER.get().host();
+        worker.run(BOUND, "dpkg --remove covey");
+        assertThat(worker.run("pgrep -l -r R,S,D 'xray|java'; nft list tables; ls /etc/systemd/system | grep covey; :"))
+                .isEmpty();
+        assertThat(worker.path("/var/lib/covey/node.json")).exists();
+    }
+
+    @Test
+    @Order(4)
+    void aPurgeRemovesTheDataOfAWorker() {
+        LabHost worker = CLUSTER.get().host();
+        worker.run(BOUND, "dpkg --purge covey");
+        assertThat(worker.run("ls /var/lib /usr/lib | grep covey; :")).isEmpty();
+    }
+
+    private static Worker start(TestMachines machines) {
+        LabHost master = machines.host("master", 1);
+        LabHost worker = machines.host("worker", 2, HostCondition.DEBIAN_13);
+        machines.start(master, "create", "create lab --no-worker");
+        machines.startSite(master, 443);
+        // The class caches take a minute to make, and PackagedTest looks at them.
+        String install = "COVEY_WARM=no dpkg -i /root/packages/" + BuiltPackages.deb(worker, "0.1.0");
+        worker.startSystemd();
+        worker.run(BOUND, install);
+        worker.run(
+                BOUND,
+                "covey join --service --node-name worker  " + machines.value(master, "join-info --purposes vpn"));
+        machines.covey(master, "inbound create door --node worker --port 443 --masquerade 10.77.0.1:443");
+        until("Xray listens", () -> !worker.run("ss -Hltn sport = 443").isBlank());
+        return new Worker(worker, install);
     }
 }

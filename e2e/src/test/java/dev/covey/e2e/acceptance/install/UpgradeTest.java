@@ -2,6 +2,7 @@ package dev.covey.e2e.acceptance.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.PrintedTable;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.acceptance.UpgradeLab;
@@ -9,21 +10,99 @@ import dev.covey.e2e.acceptance.VpnTestCluster;
 import dev.covey.e2e.lab.LabHost;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster upgrades itself to copies of the built program that have other version numbers. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 public final class UpgradeTest {
     private static final String BREAK_SERVER = "sed -i '2i [ \"$1\" != server ] || { echo broken; exit 1; }' bin/covey";
 
+    /** Static, so that it is deleted after the lab has closed. */
+    @TempDir
+    @SuppressWarnings("NullAway.Init") // set by JUnit
+    static Path releases;
+
+    record Masters(UpgradeLab lab, LabHost a, LabHost b, LabHost c) {}
+
+    @RegisterExtension
+    static final ClassCluster<Masters> CLUSTER =
+            new ClassCluster<Masters>(UpgradeTest::threeMasters).skipAfterFailure();
+
+    /** Has a lab of its own, which closes before the cluster of the other tests starts. */
     @Test
-    void aBrokenReleaseRollsBackAndAGoodOneSurvivesTheHandover(@TempDir Path folder) {
-        TestMachines.play(machines -> threeMasters(machines, new UpgradeLab(machines, folder)));
+    @Order(1)
+    @Tag("long")
+    void aSingleMasterFromADebianPackageUpgradesFromAptAndIsRepairedByHand(@TempDir Path folder) {
+        TestMachines.play(machines -> singleMaster(machines, new UpgradeLab(machines, folder)));
     }
 
-    private static void threeMasters(TestMachines machines, UpgradeLab lab) {
+    @Test
+    @Order(2)
+    void aNewClusterHasNoLevelToReach() {
+        LabHost a = CLUSTER.get().a();
+        assertThat(TestMachines.asked(a, "upgrade").has("next"))
+                .as("a new cluster has a level to reach")
+                .isFalse();
+    }
+
+    @Test
+    @Order(3)
+    void aBrokenReleaseRollsBack() {
+        UpgradeLab lab = CLUSTER.get().lab();
+        LabHost a = CLUSTER.get().a();
+        assertThat(lab.refused(a, "covey upgrade --from /srv/covey-0.1.1 --node-timeout 10s"))
+                .contains("so the node returned to 0.1.0")
+                .containsOnlyOnce("restarting");
+        lab.awaitVersions("0.1.0", "0.1.0", "0.1.0");
+        lab.awaitThreeVotes();
+    }
+
+    @Test
+    @Order(4)
+    void anUpgradeSurvivesTheHandover() {
+        UpgradeLab lab = CLUSTER.get().lab();
+        LabHost a = CLUSTER.get().a();
+        LabHost c = CLUSTER.get().c();
+        PrintedTable.assertFilled(lab.run(a, "covey upgrade --from /srv/covey-0.1.1 --plan"));
+        lab.runDocumented(a, "--plan");
+        lab.awaitVersions("0.2.0", "0.2.0", "0.2.0");
+        assertThat(TestMachines.asked(a, "operations").toString()).contains("taken over");
+        assertThat(c.run("ls -d /opt/covey-*").lines()).as("kept versions").hasSize(2);
+    }
+
+    @Test
+    @Order(5)
+    void oneNodeReturnsToItsPreviousVersion() {
+        UpgradeLab lab = CLUSTER.get().lab();
+        LabHost a = CLUSTER.get().a();
+        lab.run(a, "covey upgrade --back --node c");
+        lab.awaitVersions("0.2.0", "0.2.0", "0.1.0");
+    }
+
+    @Test
+    @Order(6)
+    void aRollbackThatWouldLoseTheQuorumIsRefused() {
+        UpgradeLab lab = CLUSTER.get().lab();
+        LabHost a = CLUSTER.get().a();
+        LabHost b = CLUSTER.get().b();
+        LabHost c = CLUSTER.get().c();
+        c.run("kill $(cat /var/lib/covey/run/supervisor.pid)");
+        VpnTestCluster.until(
+                "one master is down",
+                () -> TestMachines.asked(a, "masters").at("/quorum/reached").asInt() == 2);
+        assertThat(lab.refused(a, "covey upgrade --back")).contains("without losing quorum");
+        assertThat(lab.refused(b, "covey upgrade local --back")).contains("'c' is unreachable");
+    }
+
+    private static Masters threeMasters(TestMachines machines) {
+        UpgradeLab lab = new UpgradeLab(machines, releases);
         Path first = lab.release("0.1.0", "");
         lab.release("0.1.1", BREAK_SERVER);
         lab.release("0.2.0", "");
@@ -37,37 +116,7 @@ public final class UpgradeTest {
         lab.awaitThreeVotes();
         // A busy machine may elect another master at any time.
         List.of(a, b, c).forEach(lab::offerReleases);
-        assertThat(TestMachines.asked(a, "upgrade").has("next"))
-                .as("a new cluster has a level to reach")
-                .isFalse();
-
-        assertThat(lab.refused(a, "covey upgrade --from /srv/covey-0.1.1 --node-timeout 10s"))
-                .contains("so the node returned to 0.1.0")
-                .containsOnlyOnce("restarting");
-        lab.awaitVersions("0.1.0", "0.1.0", "0.1.0");
-        lab.awaitThreeVotes();
-
-        PrintedTable.assertFilled(lab.run(a, "covey upgrade --from /srv/covey-0.1.1 --plan"));
-        lab.runDocumented(a, "--plan");
-        lab.awaitVersions("0.2.0", "0.2.0", "0.2.0");
-        assertThat(TestMachines.asked(a, "operations").toString()).contains("taken over");
-        assertThat(c.run("ls -d /opt/covey-*").lines()).as("kept versions").hasSize(2);
-
-        lab.run(a, "covey upgrade --back --node c");
-        lab.awaitVersions("0.2.0", "0.2.0", "0.1.0");
-
-        c.run("kill $(cat /var/lib/covey/run/supervisor.pid)");
-        VpnTestCluster.until(
-                "one master is down",
-                () -> TestMachines.asked(a, "masters").at("/quorum/reached").asInt() == 2);
-        assertThat(lab.refused(a, "covey upgrade --back")).contains("without losing quorum");
-        assertThat(lab.refused(b, "covey upgrade local --back")).contains("'c' is unreachable");
-    }
-
-    @Test
-    @Tag("long")
-    void aSingleMasterFromADebianPackageUpgradesFromAptAndIsRepairedByHand(@TempDir Path folder) {
-        TestMachines.play(machines -> singleMaster(machines, new UpgradeLab(machines, folder)));
+        return new Masters(lab, a, b, c);
     }
 
     private static void singleMaster(TestMachines machines, UpgradeLab lab) {
