@@ -4,7 +4,7 @@ import dev.covey.model.DisplayNames;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Hands out names that Covey accepts and that no other resource of a kind has. */
+/** Generates valid resource names that no other resource of the same kind has. */
 final class FreeNames {
     private final Set<String> taken = new HashSet<>();
 

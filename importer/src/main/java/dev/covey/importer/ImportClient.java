@@ -88,7 +88,8 @@ record ImportClient(ApiClient api, boolean plan) {
 
     /** Sends any number of writes, and hands each its result. */
     void bulk(String plural, String action, Stream<Write> writes) {
-        // The panel has chosen the masquerade sites, and cached server lines need them whether they pass or not.
+        // The panel has chosen the masquerade sites, and the server entries that apps have cached need those sites,
+        // even if a site fails Covey's check.
         String path =
                 "%s/%s:bulk?plan=%s%s".formatted(SELF, plural, plan, plural.equals("inbounds") ? "&force=true" : "");
         for (var rest = writes.iterator(); rest.hasNext(); ) {

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Renders an import's report for a terminal. The sums come last, where they stay visible. */
+/** Renders an import's report for a terminal. The totals come last, where they stay visible. */
 public final class ImportReportText {
     private ImportReportText() {}
 

@@ -63,7 +63,7 @@ final class InboundTranslator {
         }
     }
 
-    /** Returns the private address to which this inbound passes strangers on, if it has one. */
+    /** Returns the private address to which this inbound forwards unauthenticated clients, if it has one. */
     Optional<String> privateTarget() {
         return Optional.of(target())
                 .filter(target -> inbound.security().equals("reality")
@@ -226,7 +226,7 @@ final class InboundTranslator {
         return names.isEmpty() ? List.of(workerAddress) : names;
     }
 
-    /** Where a host names none, Marzban puts any name of the certificate into a server line. */
+    /** If a host has no server name, Marzban puts any of the certificate's names into the server entry. */
     private static List<String> certifiedNames(String pem, List<String> requested) {
         try {
             X509Certificate leaf = PemCodec.certificates(pem).getFirst();

@@ -59,8 +59,8 @@ final class LinkImport {
     }
 
     /**
-     * Returns the URLs at which links are answered. A new panel is off, so that no link gets 404 before its user is
-     * there.
+     * Returns the base URLs of the imported subscription URLs. A new panel starts disabled, so that no subscription URL
+     * returns 404 before its user is imported.
      */
     List<String> run(SourcePanel software, PanelFiles files, InboundImport inbounds) {
         PanelLinks links = data.links();

@@ -45,7 +45,8 @@ public final class PanelSwitch {
     public void set(boolean enabled) {
         ObjectNode body = Json.object().put("enabled", enabled);
         String path = ImportClient.path("panels", panel);
-        // While the links are on and an inbound is off, they would take a port that the two share.
+        // If the imported subscription URLs were on while an inbound is off, they would take the port that the two
+        // share.
         if (!enabled) {
             client.update(path, body);
         }

@@ -1,8 +1,8 @@
 package dev.covey.model;
 
 /**
- * The identity of one resource. The row of its specification is {@code r/KIND/ID}, of its status {@code s/KIND/ID}, of
- * its name {@code n/KIND/NAME} (the row that keeps names unique).
+ * The identity of one resource. Its specification is in the row {@code r/KIND/ID}, and its status is in
+ * {@code s/KIND/ID}. The row {@code n/KIND/NAME} keeps its name unique.
  *
  * @param id never reused; at most 64 characters of {@code [a-z0-9-]}
  */

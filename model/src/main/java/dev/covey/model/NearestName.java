@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the name that somebody probably meant. */
+/** Finds the name that a user probably meant by a misspelled one. */
 public final class NearestName {
 
     private static final int MAX_LENGTH = 64;

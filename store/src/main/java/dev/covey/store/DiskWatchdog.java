@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the database's disk has stopped completing writes. etcd does not: a leader whose apply loop is blocked
- * keeps sending heartbeats, so nobody would replace it. One thread writes a block again and again, and another one
- * times it. Thread-safe.
+ * Notices that the database's disk has stopped completing writes. etcd does not notice this: a leader whose apply loop
+ * is blocked keeps sending heartbeats, so nobody would replace it. One thread writes a block again and again, and
+ * another thread measures how long each write takes. Thread-safe.
  */
 final class DiskWatchdog implements AutoCloseable {
 

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-/** Changes etcd's membership, one change at a time, and refuses what would lose the quorum. */
+/** Changes etcd's membership, one change at a time, and refuses changes that would lose the quorum. */
 final class EtcdQuorum implements QuorumMembership {
 
     private static final int MAX_MEMBERS = 15;

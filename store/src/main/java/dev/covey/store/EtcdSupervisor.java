@@ -97,7 +97,7 @@ final class EtcdSupervisor {
         }
     }
 
-    /** Sets the old data aside when the quorum has given this node a new member id. */
+    /** Quarantines the old data when the quorum has given this node a new member id. */
     private void followAdmission(MemberStatus leader) {
         MemberEntry entry = leader.getMembersMap().get(local.node());
         MemberRecord.Membership own = local.record.membership();

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * What a member keeps in {@code member.json} beside etcd's files. Thread-safe. Getters return only what is on the disk;
  * a failed write throws {@link ProblemException} and changes nothing.
  *
- * <p>The watermarks expose a data directory that was rolled back to an earlier copy, which has forgotten votes and
- * acknowledged writes (decision 8).
+ * <p>The watermarks reveal that a data directory was rolled back to an earlier copy. Such a copy has forgotten votes
+ * and acknowledged writes (decision 8).
  */
 final class MemberRecord {
 

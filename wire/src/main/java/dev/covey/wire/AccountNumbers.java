@@ -2,7 +2,7 @@ package dev.covey.wire;
 
 /**
  * Numbers the accounts in VPN cores. A user's own account has the user's number. Each imported secret is an account of
- * its own, so that it can be assigned, cut and recognised by itself (decision 73).
+ * its own, so that it can be assigned, disconnected and recognised separately (decision 73).
  */
 public final class AccountNumbers {
     /** The key of an account's assignment is this, followed by its number. */

@@ -6,12 +6,15 @@ import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.wire.v1.EndpointItem;
 import dev.covey.wire.v1.ProtocolStackItem;
 
-/** Converts ways and endpoints to their messages and back. Invalid messages are refused with a problem. */
+/**
+ * Converts protocol stacks (protocol and transport) and endpoints to their protobuf messages and back. Invalid messages
+ * are refused with a problem.
+ */
 public final class EndpointItems {
 
     private EndpointItems() {}
 
-    /** Returns the message for a way. */
+    /** Returns the message for a protocol and transport. */
     public static ProtocolStackItem item(ProtocolStack stack) {
         return ProtocolStackItem.newBuilder()
                 .setProtocol(EnumNames.of(stack.protocol()))
@@ -36,7 +39,7 @@ public final class EndpointItems {
                 .build();
     }
 
-    /** Reads a way; the empty message is the default way. */
+    /** Reads a protocol and transport; the empty message stands for the default. */
     public static ProtocolStack stack(ProtocolStackItem item) {
         return item.getProtocol().isEmpty()
                 ? ProtocolStack.DEFAULT

@@ -36,7 +36,7 @@ public final class MastersList {
         return master.getAddressesList().stream().flatMap(MastersList::address).toList();
     }
 
-    /** Returns the link of a master that has a host among its addresses. */
+    /** Returns the network link of a master that has a host among its addresses. */
     public static NodeLink link(Master master, String host) {
         return master.getAlternativesList().stream()
                 .filter(other -> List.of(other.getHost(), other.getLocal(), other.getIpv6())
@@ -50,7 +50,7 @@ public final class MastersList {
         return Optional.of(host).filter(text -> !text.isEmpty());
     }
 
-    /** Returns the entries of {@code Master.alternatives} for a master's links. */
+    /** Returns the entries of {@code Master.alternatives} for a master's network links. */
     public static List<LinkAlternatives> alternatives(List<NodeLink> links) {
         return links.stream()
                 .filter(link -> link.hosts().size() > 1)
@@ -62,7 +62,7 @@ public final class MastersList {
                 .toList();
     }
 
-    // A newer cluster may have kinds of addresses that this agent cannot dial.
+    // A newer cluster may have kinds of addresses that this agent cannot connect to.
     private static Stream<HostPort> address(String text) {
         try {
             return Stream.of(HostPort.parse("address", text, 0));

@@ -9,8 +9,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Derives a VPN user's credentials in two one-way steps, so that each is valid on one inbound and a worker can compute
- * only those of its own inbounds (decision 56). Only masters know the user's secret.
+ * Derives a VPN user's credentials in two one-way steps, so that each credential is valid on one inbound only. A worker
+ * can compute only the credentials for its own inbounds (decision 56). Only masters know the user's secret.
  */
 public final class UserCredentials {
 

@@ -10,7 +10,10 @@ import dev.covey.pki.x509.X509Fingerprint;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes the outbound with which Xray connects to an inbound. Users' profiles and workers' probes get the same. */
+/**
+ * Writes the outbound with which Xray connects to an inbound. Users' profiles and workers' probes use the same
+ * outbound.
+ */
 public final class XrayOutbound {
 
     private XrayOutbound() {}

@@ -4,10 +4,10 @@ import dev.covey.agent.vpn.driver.InboundConfig;
 import java.util.Optional;
 
 /**
- * An inbound as the masters want it.
+ * An inbound that the masters have assigned to this worker.
  *
- * @param inbound empty if what they sent is none
- * @param why it is none
+ * @param inbound empty if the assignment is not a valid inbound
+ * @param why the reason why the assignment is not valid
  * @param probeCredential of the probe user; empty if the masters sent none
  */
 record AssignedInbound(

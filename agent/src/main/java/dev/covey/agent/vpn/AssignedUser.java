@@ -32,7 +32,9 @@ record AssignedUser(
                 Optional.of(item.getImported()).filter(_ -> item.hasImported()));
     }
 
-    /** Empty for an imported secret that does not fit the inbound; a route can have several ways in. */
+    /**
+     * Empty for an imported secret that does not fit the inbound; a route can have several protocols and transports.
+     */
     Optional<String> credential(AssignedInbound inbound) {
         if (imported.isEmpty()) {
             return Optional.of(UserCredentials.forInbound(nodeKey, inbound.id()));

@@ -145,7 +145,7 @@ public final class VpnReconciler implements DesiredStateWriter.Follower {
         dirtyUsers.clear();
     }
 
-    /** A listener must not pass connections on to one that is not open yet. */
+    /** A listener must not forward connections to a listener that is not open yet. */
     private List<Map.Entry<String, AssignedInbound>> innerFirst() {
         return table.inbounds().entrySet().stream()
                 .sorted(Comparator.comparing(entry -> placed.containsKey(entry.getKey())

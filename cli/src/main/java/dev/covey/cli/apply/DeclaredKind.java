@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * A kind that a manifest can declare. Each kind has one instance.
  *
  * <p>Every collection {@code /v1/clusters/self/<plural>} of the OpenAPI document that creates resources by name is a
- * kind, without an entry here. The constants are the kinds that need special treatment.
+ * kind, and needs no entry here. The constants are the kinds that need special treatment.
  */
 final class DeclaredKind implements Comparable<DeclaredKind> {
 

@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** What the OpenAPI document does not say about fields. A field's name means the same in every kind. */
+/**
+ * Holds the rules about fields that the OpenAPI document does not express. A field's name means the same in every kind.
+ */
 final class FieldRules {
 
     private static final Set<String> SECRETS = Set.of(

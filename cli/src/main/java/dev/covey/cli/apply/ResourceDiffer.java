@@ -16,7 +16,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Compares one manifest with the resource of its name, and builds the request that closes the gap. */
+/**
+ * Compares one manifest with the resource of the same name, and builds the request that makes the resource match the
+ * manifest.
+ */
 record ResourceDiffer(
         ClusterInventory inventory, ExternalValues external, ManifestErrors errors, ResourceManifest manifest) {
 

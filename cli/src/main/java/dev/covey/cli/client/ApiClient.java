@@ -26,9 +26,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The command line's client for the REST API of one master. Every write carries a request id, so that it is applied
- * once although it is sent a second time when the connection breaks; a write without an answer is never taken for one
- * that was not done. For one thread at a time.
+ * The command line's client for the REST API of one master. Every write carries a request id, so the write is applied
+ * only once even if the client resends it after a broken connection. If a write gets no answer, the client reports its
+ * outcome as unknown, never as failed. For one thread at a time.
  */
 public final class ApiClient {
 

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
- * Waits for deleted members of elastic clusters, which stay until they have finished their requests.
+ * Waits until deleted members of elastic clusters are gone. Such members stay until they have finished their requests.
  *
  * @param timeout about how long to wait at most
  */

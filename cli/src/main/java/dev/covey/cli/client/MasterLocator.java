@@ -16,8 +16,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds a cluster's masters when the usual server is gone or has become a worker. It asks nodes with only the token's
- * hash, and needs the cluster's CA, because a node's answer is only a hint. Blocks.
+ * Finds a cluster's masters when the usual server is gone or has become a worker. The locator sends the nodes only the
+ * token's hash. It needs the cluster's CA, because a node's answer is only a hint that must be verified. Blocks.
  *
  * @param known base URLs of the cluster's nodes
  * @param onMoved receives the master that was found

@@ -4,7 +4,7 @@ import dev.covey.cli.output.CellFormatter;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** Reads the members that only some refusals have. The OpenAPI document does not describe them. */
+/** Reads the JSON fields that only some refusals have. The OpenAPI document does not describe them. */
 public record ProblemDetails(JsonNode problem) {
 
     /** Returns the name of the refused field. */

@@ -3,7 +3,8 @@ package dev.covey.cli.client;
 import dev.covey.model.Problem;
 
 /**
- * Remembers what the requests of one command were told, so that its error claims no more than is known. Thread-safe.
+ * Remembers the responses to the requests of one command, so that the command's error message claims no more than is
+ * known. Thread-safe.
  */
 public final class RequestHistory {
 

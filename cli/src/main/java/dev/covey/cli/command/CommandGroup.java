@@ -6,7 +6,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * A command whose subcommands are methods. Building one takes picocli milliseconds, so a run builds only its own.
+ * A command whose subcommands are methods. picocli needs milliseconds to build each subcommand, so a run builds only
+ * the subcommand that it executes.
  *
  * @param commands an object with {@code @Command} methods, and without options of its own
  */

@@ -13,7 +13,10 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Words the refusal of an API field with the option or parameter of the running command that sets the field. */
+/**
+ * Rephrases the API's refusal of a field, so that the message names the command's option or parameter that sets the
+ * field.
+ */
 public final class FieldRefusals {
 
     private FieldRefusals() {}

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Sends the write of a derived command, to one resource or in bulk, and reports the result.
+ * Sends the write request of a command that is derived from a resource kind, to one resource or in bulk, and reports
+ * the result.
  *
  * @param plan true for a dry run
  * @param flags the query parameters to turn on, such as {@code force}

@@ -31,7 +31,7 @@ public final class OperationFollower {
     private boolean replacesLocalMaster;
     private String result = "";
 
-    /** Keeps following while the master is away for up to this long. */
+    /** Keeps following while the master is unreachable for up to this long. */
     public void tolerateRestarts(Duration timeout) {
         restartTimeout = timeout;
     }

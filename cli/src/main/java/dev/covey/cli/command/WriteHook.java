@@ -6,8 +6,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The hand-written part of a derived write. It is a picocli mixin: it may declare further options, and its
- * {@code @Command} replaces the command's name and description.
+ * The hand-written part of a write command that is otherwise derived from a resource kind. It is a picocli mixin: it
+ * may declare further options, and its {@code @Command} replaces the command's name and description.
  */
 public interface WriteHook {
 

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
-/** The refusals of an import's input. They name places and never values, which may be secrets. */
+/**
+ * Builds the errors for invalid input to an import. An error names the location and never the value, because values may
+ * be secrets.
+ */
 public final class SourceErrors {
     private SourceErrors() {}
 

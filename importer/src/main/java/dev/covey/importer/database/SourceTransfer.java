@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Carries databases, or the refusal of a file, from the process that has parsed them. The reader trusts nothing. */
+/**
+ * Transfers parsed databases from the process that parsed them, or the error with which that process refused a file.
+ * The receiving side treats the data as untrusted.
+ */
 public final class SourceTransfer {
 
     private static final int MAX_ITEMS = 4096;

@@ -1,9 +1,10 @@
 package dev.covey.importer.panel;
 
 /**
- * One way in which Covey differs from the panel. A note about a user names no value, so that equal ones can be counted.
+ * Describes one difference between Covey and the panel. A note about a user contains no user-specific value, so that
+ * equal notes can be counted.
  *
- * @param lost whether something cannot come over, as opposed to coming in another form
+ * @param lost whether something cannot be imported at all, as opposed to being imported in another form
  * @param text one or two sentences without secrets
  */
 public record ImportNote(boolean lost, String text) {

@@ -121,7 +121,7 @@ final class MarzbanAccounts {
                 : PanelUser.Term.until(row.time("expire"));
     }
 
-    /** Without a prefix, links have the address at which an administrator opened the panel. */
+    /** Without a prefix, subscription URLs have the address at which an administrator opened the panel. */
     PanelLinks links(Map<String, String> variables, String prefix, String title) {
         List<String> secrets = database.rows("jwt").stream()
                 .map(row -> row.text("secret_key"))

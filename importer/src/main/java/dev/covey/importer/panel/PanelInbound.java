@@ -17,12 +17,12 @@ import tools.jackson.databind.JsonNode;
  *
  * @param id stays the same from one import to the next
  * @param xray its part of the Xray configuration, with the port and the security that clients see
- * @param hosts the server lines that the panel hands out for it
+ * @param hosts the server entries that the panel hands out for it
  */
 public record PanelInbound(String id, String name, JsonNode xray, List<Host> hosts, boolean blockTorrents) {
     private static final int MAX_TEXT_ID_BYTES = 30;
 
-    /** What a server line says instead of the inbound's own values; empty or 0 for the same. */
+    /** The values in a server entry that override the inbound's own; empty or 0 where nothing is overridden. */
     public record Host(String address, int port, String serverName, String hostHeader, String security) {
         /** Reads a row of the table {@code hosts}, which all four panels have, as one host for each address. */
         static Stream<Host> of(SourceRow row) {

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where and how a panel answers subscription links.
+ * Where and how a panel serves subscription URLs.
  *
- * @param urls what stands before a token, without a closing slash; the host {@code *} if the panel does not know its
- *     own
- * @param formats for those of the URLs that always serve one format, Covey's name of it
+ * @param urls the base URLs that precede a token, without a trailing slash; the host {@code *} if the panel does not
+ *     know its own
+ * @param formats Covey's name of the format, for each URL that always serves one format
  * @param secrets the keys that sign tokens
  * @param certificateFile the panel's path of its HTTPS certificate; empty for none
  * @param title the name that apps show; empty for none

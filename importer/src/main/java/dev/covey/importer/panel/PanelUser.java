@@ -70,7 +70,7 @@ public record PanelUser(
     }
 
     /**
-     * What identifies the user in a link, besides the name.
+     * What identifies the user in a subscription URL, besides the name.
      *
      * @param token the stored token; empty for none
      * @param number the id in signed tokens; 0 for none

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tells from a panel's record of migrations whether its schema is newer than the readers. 3x-ui keeps no such record.
+ * Tells from a panel's record of migrations whether its schema is newer than the importer's readers support. 3x-ui
+ * keeps no such record.
  */
 final class PanelVersions {
     /** The time of the last migration of Remnawave 3.3.2. */

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** One client of 3x-ui, with its own limit, end and counter. In version 3 it can be in several inbounds. */
+/**
+ * One client of 3x-ui, with its own data limit, expiry date and traffic counter. In version 3 it can be in several
+ * inbounds.
+ */
 final class XuiClient {
     final String email;
     final List<PanelUser.Secret> secrets = new ArrayList<>();

@@ -12,7 +12,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes one user of the 3x-ui clients that share a subId, with the sums that the panel shows in their app. */
+/**
+ * Merges the 3x-ui clients that share a subId into one user. The user gets the totals that the panel shows in the
+ * user's app.
+ */
 final class XuiPerson {
     private final List<XuiClient> clients;
     private final List<XuiClient> working;
@@ -73,7 +76,7 @@ final class XuiPerson {
                 first.resetAnchor());
     }
 
-    /** Takes the term that lasts longest, so that nobody is cut off earlier than in the panel. */
+    /** Takes the term that lasts longest, so that nobody is disconnected earlier than in the panel. */
     private PanelUser.Term term(List<XuiClient> kept) {
         XuiClient longest = Collections.max(
                 kept,

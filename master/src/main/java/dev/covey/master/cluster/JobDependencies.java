@@ -11,13 +11,13 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 
 /**
- * What the jobs of products work with.
+ * The dependencies that a master supplies to the products' jobs.
  *
  * @param steps commits the commands of a job
  * @param broker sends requests to nodes
  * @param images the contents of images on this master's disk
  * @param credentials passwords that pending operations need, and that are never stored
- * @param joinCommand writes the line with which a machine joins
+ * @param joinCommand formats the shell command with which a machine joins the cluster
  */
 public record JobDependencies(
         JobCommandRunner steps,

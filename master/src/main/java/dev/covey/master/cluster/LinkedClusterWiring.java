@@ -13,7 +13,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.forwarding.EventStreamRelay;
 import dev.covey.runtime.task.TaskRunner;
 
-/** Wires up the API components that link to other clusters, poll them and forward requests to them. */
+/** Wires up the API components that add linked clusters, poll them and forward requests to them. */
 final class LinkedClusterWiring {
 
     private final ApiDependencies.Machine machine;

@@ -17,13 +17,13 @@ import java.util.concurrent.Executor;
 /**
  * The dependencies of a master that last across leader terms.
  *
- * @param self its node id
- * @param store and the membership of its group
- * @param time cluster time and what it goes by
- * @param secrets what takes the keys of a master
- * @param jobs what operations it can carry out
- * @param threads for what may block
- * @param host the machine's addresses, which may get the virtual IP
+ * @param self this master's node id
+ * @param store the store and the membership of its Raft group
+ * @param time the machine's clock and cluster time
+ * @param secrets the components that need the master keys
+ * @param jobs the jobs that run long-running operations
+ * @param threads runs the tasks that may block
+ * @param host adds the virtual IP to this machine and removes it
  */
 public record MasterContext(
         String self,

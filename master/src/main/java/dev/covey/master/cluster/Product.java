@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Everything that a product adds to a master. The core calls these methods, and knows no product by name. Each default
- * is the answer of a product that adds nothing there. Implementations hold no state, and are thread-safe.
+ * Everything that a product adds to a master. The core calls these methods, and knows no product by name. The default
+ * implementation of each method adds nothing. Implementations hold no state, and are thread-safe.
  */
 public interface Product {
     /** Adds its kinds, endpoints and listeners to the API. Every master calls this once, when it starts. */

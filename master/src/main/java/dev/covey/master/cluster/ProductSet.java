@@ -18,9 +18,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The products that a master runs on top of the core. It collects their answers in order. Thread-safe.
+ * The products that a master runs on top of the core. Calls each product in order and combines the results.
+ * Thread-safe.
  *
- * @param products each comes after those that it depends on
+ * @param products each product comes after the products that it depends on
  */
 public record ProductSet(List<Product> products) {
     /** Returns the answers of all products to operations on nodes. */

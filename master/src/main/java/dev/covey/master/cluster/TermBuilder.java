@@ -51,7 +51,7 @@ public final class TermBuilder {
         effects.put(type, executor);
     }
 
-    /** Adds a listener that is given the id of each node that is heard again after a silence. */
+    /** Adds a listener that is given the id of each node that responds again after being unresponsive. */
     public void onNodeHeard(BiConsumer<ControllerEngine, String> listener) {
         nodeListeners.add(listener);
     }

@@ -18,7 +18,7 @@ import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.GuestKinds;
 import java.time.Instant;
 
-/** Adds elastic clusters, load balancers and domains to a page. */
+/** Adds elastic clusters, load balancers and domains to a page of Prometheus metrics. */
 record ElasticCollector(MetricsPage page, ViewContext views) {
     void collect() {
         for (var cluster : views.resources().list(CoreKinds.CLUSTER)) {

@@ -24,7 +24,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Sends elastic clusters, domains and secrets again when something changes that their views show. */
+/**
+ * Resends elastic clusters, domains and secrets on the event stream when other data that their API views include has
+ * changed.
+ */
 record ElasticWatchRule() implements WatchRule {
     @Override
     public Function<WatchedChange, Stream<Key>> open(Set<Kind> wanted, Resources start) {

@@ -31,7 +31,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The answers of elastic clusters and load balancers to the core's questions about nodes and the cluster. */
+/** Tells the cluster core how elastic clusters and load balancers use the nodes and the cluster. */
 record ElasticWorkloads() implements ProductWorkloads {
     @Override
     public List<WorkloadKind> kinds() {

@@ -13,8 +13,9 @@ import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.model.json.EnumNames;
 
 /**
- * Adds instances, volumes and their backups to a page. There may be thousands, so each has a series only for its
- * current state. Their label is {@code name}, because Prometheus sets {@code instance} itself.
+ * Adds instances, volumes and their backups to a page of Prometheus metrics. There may be thousands of these resources,
+ * so each has a time series only for its current state. The label that identifies a resource is {@code name}, because
+ * Prometheus sets {@code instance} itself.
  */
 record GuestCollector(MetricsPage page, ViewContext views) {
     void collect() {

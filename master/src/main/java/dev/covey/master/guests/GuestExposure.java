@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a node has learned about guests, as far as the store shows it: its present work, and the last move of each
- * instance.
+ * Lists the secrets and data of guests that a compromised node could have read. The list is based on what the store
+ * records: the node's current work, and the last move of each instance.
  */
 record GuestExposure(Resources resources, Resource<NodeSpec, NodeStatus> node) {
 

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Sends instances, secrets and backup repositories again when something changes that their views show. */
+/**
+ * Resends instances, secrets and backup repositories on the event stream when other data that their API views include
+ * has changed.
+ */
 record GuestWatchRule() implements WatchRule {
     @Override
     public Function<WatchedChange, Stream<Key>> open(Set<Kind> wanted, Resources start) {

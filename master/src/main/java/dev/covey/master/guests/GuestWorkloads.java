@@ -28,7 +28,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The answers of containers and virtual machines to the core's questions about nodes and the cluster. */
+/** Tells the cluster core how containers and virtual machines use the nodes and the cluster. */
 record GuestWorkloads() implements ProductWorkloads {
     @Override
     public List<WorkloadKind> kinds() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What failing probes mean for the status of the cluster. */
+/** Reports inbounds whose probes fail as problems in the status of the cluster. */
 record InboundProblems(List<Resource<InboundSpec, InboundStatus>> inbounds) {
 
     /** Why the cluster is degraded, if probes have withdrawn an inbound. */

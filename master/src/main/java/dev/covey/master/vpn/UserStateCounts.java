@@ -9,7 +9,10 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Counts users by state. They may be 100,000, so it counts again only after a status has changed. Thread-safe. */
+/**
+ * Counts users by state. There may be 100,000 users, so it counts again only after a user's status has changed.
+ * Thread-safe.
+ */
 final class UserStateCounts {
     private static final String STATUSES = Key.statusPrefix(VpnKinds.USER);
 

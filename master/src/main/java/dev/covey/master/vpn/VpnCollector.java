@@ -17,7 +17,9 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
 import java.util.Map;
 
-/** Adds the VPN's users, inbounds and routes to a page. No series is about a single user. */
+/**
+ * Adds the VPN's users, inbounds and routes to a page of Prometheus metrics. No time series describes a single user.
+ */
 record VpnCollector(MetricsPage page, ViewContext views, UserStateCounts users) {
     void collect() {
         Resources resources = views.resources();

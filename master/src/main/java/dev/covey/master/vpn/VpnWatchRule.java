@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Sends routes, inbounds and users again when something changes that their views show. */
+/** Resends routes, inbounds and users on the event stream when other data that their API views include has changed. */
 final class VpnWatchRule implements WatchRule {
     /** User ids by number. All streams share one index, which is freed when the last of them has ended. */
     private WeakReference<Map<Long, String>> userIds = new WeakReference<>(null);

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The VPN's answers to the core's questions about nodes and the cluster. */
+/** Tells the cluster core how the VPN uses the nodes and the cluster. */
 record VpnWorkloads(ClusterMetrics metrics) implements ProductWorkloads {
     @Override
     public List<WorkloadKind> kinds() {

@@ -10,17 +10,18 @@ public enum ClaimUse {
     /** A node's HTTPS port, with the console and the API. */
     CONSOLE,
     SUBSCRIPTIONS,
-    /**
-     * The imported subscription URLs of an imported panel over TLS, which other listeners pass on by their server name.
-     */
+    /** Imported subscription URLs over TLS. Other listeners forward their connections by server name. */
     IMPORTED_URLS,
-    /** Nothing can pass these on, and on port 80 the default site would get their tokens. */
+    /**
+     * Imported subscription URLs over plain HTTP. No listener can forward them, and on port 80 the default site would
+     * receive their tokens.
+     */
     PLAIN_IMPORTED_URLS,
     INBOUND,
-    /** An inbound on port 443 that passes visitors on to the sites. */
+    /** An inbound on port 443 that forwards visitors to the sites. */
     SITE_INBOUND,
     HOP,
-    /** The port to which an inbound passes strangers on. Whatever listens there is public. */
+    /** The port to which an inbound forwards unauthenticated clients. Whatever listens there is public. */
     MASQUERADE,
     /** Port 80 or 443 of the load balancer that all sites of a worker share. */
     SITES,

@@ -6,9 +6,10 @@ import dev.covey.model.net.CidrBlock;
 import java.util.List;
 
 /**
- * What a cluster shows to whom over HTTPS.
+ * Defines which services a cluster exposes over HTTPS, and to which clients.
  *
- * @param subscriptionUrls the only addresses that users are given, the one for new links first; empty for the default
+ * @param subscriptionUrls the only addresses that users are given, starting with the base of new subscription URLs;
+ *     empty for the default
  * @param subscriptionPort a port that serves nothing but subscriptions; 0 for none
  * @param consoleNetworks the networks that masters serve the console and the API to; empty for all
  * @param trustedProxies the networks whose {@code X-Forwarded-For} header names the client
@@ -61,7 +62,7 @@ public record ExposureSettings(
         return subscriptionUrls.stream().map(SubscriptionUrl::parse).toList();
     }
 
-    /** Returns the paths under which links are published. */
+    /** Returns the paths under which subscription URLs are published. */
     public List<String> paths() {
         return urls().stream().map(SubscriptionUrl::path).distinct().toList();
     }

@@ -4,10 +4,10 @@ import dev.covey.model.FieldChecks;
 import java.time.Duration;
 
 /**
- * How the cluster treats the singletons of a node that is silent, or that has announced its absence.
+ * How the cluster treats the singletons of a node that is unresponsive, or that has announced its absence.
  *
  * @param singletonLeaseMillis how long a singleton keeps running without a master's confirmation: 8,000 to 300,000
- * @param restartTimeoutMillis how long a node may stay away after it has announced that: 30,000 to 3,600,000
+ * @param restartTimeoutMillis how long a node may stay offline after it has announced its absence: 30,000 to 3,600,000
  * @param shutdownPolicy what happens to a node's singletons when its machine reboots or powers off
  */
 public record FailoverSettings(long singletonLeaseMillis, long restartTimeoutMillis, ShutdownPolicy shutdownPolicy) {

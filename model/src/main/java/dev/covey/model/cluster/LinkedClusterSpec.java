@@ -1,4 +1,4 @@
 package dev.covey.model.cluster;
 
-/** Another Covey cluster that is shown here. Its settings are stored on its own masters. */
+/** Another Covey cluster that this cluster's console manages. Its settings are stored on its own masters. */
 public record LinkedClusterSpec(RemoteCluster connection) implements ClusterSpec {}

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param acme the issuer of the masters' public certificate
  * @param electionTimeoutMillis 500 to 30,000, if it was changed; see {@link #electionTimeout}
  * @param nodeTimeoutMillis 12,000 to 300,000, if it was changed; see {@link #nodeTimeout}
- * @param exposure what the cluster shows to whom, if that was changed; see {@link #exposureSettings}
+ * @param exposure which services are exposed to which clients, if that was changed; see {@link #exposureSettings}
  * @param requireTotp whether every administrator needs a second factor, if that was changed; see {@link #requiresTotp}
  * @param timeZone an IANA name, if it was changed; see {@link #zone}
  * @param failover leases and planned absences, if that was changed; see {@link #failoverSettings}
@@ -61,7 +61,7 @@ public record OwnClusterSpec(
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Also the minimum: it equals the delay before a silent worker's replicas are rescheduled. */
+    /** Also the minimum: it equals the delay before an unresponsive worker's replicas are rescheduled. */
     public static final Duration DEFAULT_NODE_TIMEOUT = Duration.ofSeconds(12);
 
     /** A node that is known to be slow gets this many times as long as others. */
@@ -119,7 +119,7 @@ public record OwnClusterSpec(
         return withRequireTotp(Optional.of(required));
     }
 
-    /** Returns a copy that shows other things, or to others. */
+    /** Returns a copy with other exposure settings. */
     public OwnClusterSpec withExposure(ExposureSettings other) {
         return withExposure(Optional.of(other).filter(settings -> !settings.equals(ExposureSettings.DEFAULT)));
     }
@@ -139,7 +139,7 @@ public record OwnClusterSpec(
         return ZoneId.of(timeZone.orElse("UTC"));
     }
 
-    /** Returns what the cluster shows to whom. */
+    /** Returns which services the cluster exposes to which clients. */
     public ExposureSettings exposureSettings() {
         return exposure.orElse(ExposureSettings.DEFAULT);
     }
@@ -149,12 +149,12 @@ public record OwnClusterSpec(
         return requireTotp.orElse(false);
     }
 
-    /** Returns how long the leader may be silent before the other masters elect a new one. */
+    /** Returns how long the leader may be unresponsive before the other masters elect a new one. */
     public Duration electionTimeout() {
         return electionTimeoutMillis.map(Duration::ofMillis).orElse(DEFAULT_ELECTION_TIMEOUT);
     }
 
-    /** Returns how long a node may be silent before it is lost. Session timeouts follow it. */
+    /** Returns how long a node may be unresponsive before it is lost. Session timeouts follow it. */
     public Duration nodeTimeout() {
         return nodeTimeoutMillis.map(Duration::ofMillis).orElse(DEFAULT_NODE_TIMEOUT);
     }

@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A published address of subscriptions. A user's link is this URL, a slash and the token.
+ * A published base URL for subscriptions. A user's subscription URL is this URL, a slash and the user's token.
  *
  * @param path empty, or starts with a slash and does not end with one
  */
 public record SubscriptionUrl(HostPort server, String path) {
 
-    /** The path of links while no URL is published. */
+    /** The path of subscription URLs while no base URL is published. */
     public static final String DEFAULT_PATH = "/sub";
 
     private static final String FIELD = "subscriptionUrls";

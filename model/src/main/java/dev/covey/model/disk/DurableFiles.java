@@ -140,7 +140,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Atomically creates or redirects a symbolic link. */
+    /** Atomically creates or redirects a symlink. */
     public static void symlink(Path link, Path target) throws IOException {
         Path next = temporary(link);
         Files.deleteIfExists(next);
@@ -177,7 +177,7 @@ public final class DurableFiles {
         return directory;
     }
 
-    /** Deletes a file, link or empty directory, and returns whether it existed. */
+    /** Deletes a file, symlink or empty directory, and returns whether it existed. */
     public static boolean delete(Path file) throws IOException {
         boolean existed = Files.deleteIfExists(file);
         if (existed) {
@@ -186,7 +186,7 @@ public final class DurableFiles {
         return existed;
     }
 
-    /** Deletes a directory with its content, if it exists. Not atomic; does not follow links. */
+    /** Deletes a directory with its content, if it exists. Not atomic; does not follow symlinks. */
     public static void deleteTree(Path top) throws IOException {
         if (Files.exists(top, NOFOLLOW_LINKS)) {
             for (Path path : childrenFirst(top)) {

@@ -3,7 +3,7 @@ package dev.covey.model.elastic;
 import java.time.Instant;
 
 /**
- * How far a load balancer has been taken out of service.
+ * The progress of taking a load balancer out of service.
  *
  * @param since the cluster time at which the phase began
  */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param cluster id of the elastic cluster; empty if the domain belongs to an instance
  * @param instance id of the instance; empty if the domain belongs to a cluster
  * @param port inside the instance; 0 for a cluster
- * @param passthrough whether the application ends TLS, so that there is no certificate
+ * @param passthrough whether the application terminates TLS, so that there is no certificate
  * @param allowHttp whether plain HTTP is served instead of redirected
  * @param acme the certificate's issuer; absent for an uploaded certificate
  * @param certificate absent until one is issued or uploaded

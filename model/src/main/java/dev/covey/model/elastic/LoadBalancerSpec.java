@@ -16,17 +16,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What leads connections from one worker to the instances of an elastic cluster, or to a single instance that has a
- * domain.
+ * A load balancer on one worker. It forwards connections to the instances of an elastic cluster, or to a single
+ * instance that has a domain.
  *
  * @param cluster id of the cluster or the single instance
  * @param node id of the worker
- * @param listener how it serves
+ * @param listener the settings of its listener
  * @param members ordered by instance
  * @param domains that it serves, ordered by id
- * @param account digest of the key of the cluster's account at ACME services, for which it answers questions (RFC 8555,
- *     8.3); empty for none
- * @param site its part in the ports 80 and 443
+ * @param account digest of the key of the cluster's account at ACME services, for which it answers challenges (RFC
+ *     8555, 8.3); empty for none
+ * @param site how it uses the shared ports 80 and 443
  * @param drain empty while it is in service
  * @param predecessor IP address of a draining worker that finishes its connections to the floating address; empty for
  *     none
@@ -69,7 +69,7 @@ public record LoadBalancerSpec(
      * A load balancer's part in the ports that all sites of its worker share.
      *
      * @param fallback whether it gets the plain requests that match no domain
-     * @param behindInbound whether a VPN inbound holds port 443 and passes visitors on
+     * @param behindInbound whether a VPN inbound holds port 443 and forwards visitors to the sites
      * @param aliases its names in Covey's own DNS zones
      */
     public record Site(SharedPorts ports, boolean fallback, boolean behindInbound, List<String> aliases) {

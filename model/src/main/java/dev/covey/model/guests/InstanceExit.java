@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How a run of an instance ended without being asked to.
+ * Describes how a run of an instance ended when nobody had asked it to stop.
  *
  * @param at when its worker noticed the end
  * @param code the exit code, which is 128 plus the number of a fatal signal; absent if unknown

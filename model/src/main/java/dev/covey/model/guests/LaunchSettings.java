@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where an instance is, and what it is given there beside its image.
+ * The settings with which an instance is launched, apart from its image: its location, network, login and secrets.
  *
- * @param cloud id of the cloud whose server it is; empty for this cluster's own workers
- * @param network that it is in: its id on workers, where it may be empty for none; in a cloud its name or id
- * @param address its own in that network, on workers; it keeps it wherever it is moved to
- * @param keypair whose key can log in: its id on workers, its name in a cloud; empty for none
- * @param userData a script that runs before all else, or what cloud-init is to do; sealed as the environment is
+ * @param cloud id of the cloud in which it runs; empty for this cluster's own workers
+ * @param network on workers, the id of its network, or empty for none; in a cloud, the network's name or id
+ * @param address on workers, its address in that network, which it keeps when it moves
+ * @param keypair the keypair that can log in: an id on workers, a name in a cloud; empty for none
+ * @param userData a script that runs first, or a cloud-init configuration; sealed like the environment
  * @param privileges what its container may do; always the default in a cloud
  * @param cpuReporting whether a reporter is added to the user data of a server in a cloud
  * @param secrets the secrets that its container gets, in the order of their targets

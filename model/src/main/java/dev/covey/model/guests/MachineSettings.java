@@ -7,7 +7,7 @@ import java.util.List;
  * The virtual hardware of a virtual machine, apart from its size and its disks.
  *
  * @param cpuModel one of {@link #PORTABLE_CPU_MODELS}, or {@link #HOST_CPU}
- * @param bridges Linux bridges of the worker; the guest has a further network card in each
+ * @param bridges Linux bridges of the worker; the guest has an additional network interface on each
  */
 public record MachineSettings(Firmware firmware, String cpuModel, List<String> bridges) {
 

@@ -3,7 +3,8 @@ package dev.covey.model.guests;
 import java.time.Instant;
 
 /**
- * What a user wants done to an instance of an elastic cluster. The cluster's controller drains the instance first.
+ * A user's request to stop, restart or delete an instance of an elastic cluster. The cluster's controller drains the
+ * instance first.
  *
  * @param at when it was requested
  */

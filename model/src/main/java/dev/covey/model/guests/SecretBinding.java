@@ -5,8 +5,8 @@ import dev.covey.model.SealedSecret;
 import java.util.List;
 
 /**
- * One version of a secret, as a variable or a file of a container. It holds a copy of the value, so that a roll-back
- * restores the value with the template, and an old value ends with its last user (decision 53).
+ * One version of a secret, as a variable or a file of a container. It holds a copy of the value, so a roll-back
+ * restores the value together with the template. An old value disappears with its last consumer (decision 53).
  *
  * @param target the name of a variable, or the absolute path of a file
  * @param secret its id

@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param serverName the TLS server name to ask for; empty for the inbound's
  * @param httpHost the HTTP host to ask for; empty for the server name
- * @param tls whether this address ends TLS itself, with a certificate of its own
+ * @param tls whether this address terminates TLS itself, with a certificate of its own
  */
 public record AdvertisedAddress(HostPort at, String serverName, String httpHost, boolean tls) {
 

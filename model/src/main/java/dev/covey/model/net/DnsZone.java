@@ -6,7 +6,7 @@ import dev.covey.model.FieldChecks;
  * A DNS zone that every master serves from the cluster's database.
  *
  * @param name fully qualified, lowercase, without the trailing dot
- * @param port UDP and TCP port on each master's links
+ * @param port UDP and TCP port on each master's network links
  */
 public record DnsZone(String name, int port) {
 

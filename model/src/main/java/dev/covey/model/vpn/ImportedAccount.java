@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param id identifies the user in the panel
  * @param upBytes as the panel had counted at the last import
  * @param downBytes likewise
- * @param digests one for each setting and device as it was last imported, by which the next import finds what the panel
- *     changed
+ * @param digests a digest of each setting and device as it was last imported; the next import compares them to find
+ *     what the panel changed
  * @param link the sealed identity that imported subscription URLs name
  */
 @Copyable
@@ -23,7 +23,7 @@ public record ImportedAccount(
      * Something that gives access until it is retired. No later import changes a retired part.
      *
      * @param sealed JSON; absent once it is retired
-     * @param count how many links or secrets it holds
+     * @param count how many subscription URLs or secrets it holds
      * @param version rises when an import changes it
      */
     public record Part(Optional<SealedSecret> sealed, int count, int version) {

@@ -6,7 +6,8 @@ import dev.covey.model.net.HostPort;
 import java.util.List;
 
 /**
- * Where and how a client reaches an inbound. Text that does not apply to its way is empty.
+ * Where and how a client reaches an inbound. A text field is empty if it does not apply to the inbound's protocol and
+ * transport.
  *
  * @param host a name or an IP address, without brackets
  * @param serverName what the client asks for in TLS

@@ -3,7 +3,7 @@ package dev.covey.model.vpn;
 import dev.covey.model.SealedSecret;
 
 /**
- * What the master has chosen for a worker that an inbound's traffic passes after its entry.
+ * One hop of an inbound's chain after the entry: a worker, with the port and keys that the master has chosen for it.
  *
  * @param node its id; the node may have been removed since
  * @param privateKey the sealed X25519 key for Reality, which only this worker gets

@@ -123,7 +123,7 @@ public record InboundSpec(
         return node().equals(worker) || settings.hops().contains(worker);
     }
 
-    /** The certificate that it shows, if it has one. */
+    /** The certificate that the inbound presents, if it has one. */
     public Optional<StoredCertificate> certificate() {
         return tls.flatMap(InboundTls::certificate);
     }
@@ -157,7 +157,10 @@ public record InboundSpec(
         return claims.stream().map(claim -> claim.waiting(!settings.enabled()));
     }
 
-    /** Strangers reach a masquerade site. So one that is on a node must not be a port of Covey's own. */
+    /**
+     * Unauthenticated clients reach the masquerade site. So if the site is on a node, its port must not be one of
+     * Covey's own.
+     */
     private static Stream<Claim> masqueradeClaims(
             Claim.Owner owner, String worker, HostPort site, ResourceLookup others) {
         Stream<String> nodes = HostLiterals.isLoopback(site.host().toLowerCase(Locale.ROOT))

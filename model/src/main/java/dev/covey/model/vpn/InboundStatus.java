@@ -5,9 +5,9 @@ import dev.covey.model.StateEnum;
 import java.util.Optional;
 
 /**
- * How an inbound is; written by the placement controller from what its worker reports.
+ * The observed state of an inbound. The inbound status controller derives it from the worker's reports and from probes.
  *
- * @param why one sentence
+ * @param why the reason for the state, in one sentence
  * @param observedGeneration the generation that the worker last carried out; 0 for none
  * @param reason why it is unavailable or in doubt, for programs
  */

@@ -19,12 +19,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Another VPN panel whose users were imported, with what it takes to answer their old subscription links.
+ * Another VPN panel whose users were imported, with the settings that Covey needs to serve its imported subscription
+ * URLs.
  *
- * @param enabled whether nodes answer the links
+ * @param enabled whether nodes serve the imported subscription URLs
  * @param urls see {@link PanelUrl}
- * @param nodes ids of the nodes that answer; empty for the masters and the nodes that a URL names
- * @param signingSecrets the sealed secrets with which the panel signed tokens, one a line
+ * @param nodes ids of the nodes that serve those URLs; empty for the masters and the nodes that a URL names
+ * @param signingSecrets the sealed secrets with which the panel signed tokens, one per line
  * @param indexKey the sealed key of the digests by which its users are found
  */
 public record PanelSpec(
@@ -36,7 +37,7 @@ public record PanelSpec(
         Optional<Certificate> certificate,
         SealedSecret indexKey)
         implements ResourceSpec, Claimant {
-    /** The program that issued the links. It determines their tokens and suffixes. */
+    /** The program that issued the imported subscription URLs. It determines their tokens and suffixes. */
     public enum Software {
         MARZBAN,
         PASARGUARD,
@@ -44,7 +45,7 @@ public record PanelSpec(
         XUI
     }
 
-    /** The certificate of the links' hosts and its key, in PEM. */
+    /** The certificate of the imported subscription URLs' hosts and its key, in PEM. */
     public record Certificate(String chain, SealedSecret key, Instant expiresAt) {}
 
     public PanelSpec {
@@ -60,7 +61,7 @@ public record PanelSpec(
         return urls.stream().map(PanelUrl::parse).toList();
     }
 
-    /** Returns whether a node answers the links while they are enabled. */
+    /** Returns whether a node serves the imported subscription URLs while they are enabled. */
     public boolean answeredBy(Resource<NodeSpec, NodeStatus> node) {
         return nodes.isEmpty()
                 ? node.spec().master()

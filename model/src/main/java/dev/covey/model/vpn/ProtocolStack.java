@@ -9,7 +9,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * How an app talks to an inbound. The constructor refuses what the VPN core cannot serve, or would serve in the clear.
+ * The protocol, transport and security layer with which an app connects to an inbound. The constructor refuses what the
+ * VPN core cannot serve, or would serve in the clear.
  *
  * @param path the HTTP path, or the name of the gRPC service; empty for TCP
  * @param cipher for Shadowsocks, otherwise empty
@@ -101,7 +102,7 @@ public record ProtocolStack(Protocol protocol, Transport transport, Security sec
         return protocol == Protocol.VMESS || (usesUdpPort() && keyBytes() == 0);
     }
 
-    /** Whether the inbound listens on UDP too. The other ways carry UDP inside TCP. */
+    /** Whether the inbound listens on UDP too. The other protocols and transports carry UDP inside TCP. */
     public boolean usesUdpPort() {
         return protocol == Protocol.SHADOWSOCKS;
     }
@@ -111,7 +112,7 @@ public record ProtocolStack(Protocol protocol, Transport transport, Security sec
         return protocol == which && transport == Transport.TCP;
     }
 
-    /** The length of the keys of Shadowsocks 2022; 0 for every other way. */
+    /** The length of the keys of Shadowsocks 2022; 0 for every other protocol or cipher. */
     public int keyBytes() {
         return !cipher.startsWith("2022") ? 0 : cipher.contains("128") ? 16 : 32;
     }
@@ -140,7 +141,7 @@ public record ProtocolStack(Protocol protocol, Transport transport, Security sec
     /**
      * Returns the account that a credential stands for.
      *
-     * @param credential a UUID, from which every way makes an account, or the result of {@link #credential}
+     * @param credential a UUID, from which every protocol derives an account, or the result of {@link #credential}
      */
     public VpnAccount account(String credential) {
         String[] parts = credential.split(" ", 3);
@@ -154,7 +155,10 @@ public record ProtocolStack(Protocol protocol, Transport transport, Security sec
         return new VpnAccount(Base64.getEncoder().encodeToString(key), "", cipher);
     }
 
-    /** The inverse of {@link #account}: the one text that stands for an account that this way {@link #accepts}. */
+    /**
+     * The inverse of {@link #account}: the one text that stands for an account that this protocol stack
+     * {@link #accepts}.
+     */
     public String credential(VpnAccount account) {
         String uuid = account.secret();
         if (keyBytes() > 0) {

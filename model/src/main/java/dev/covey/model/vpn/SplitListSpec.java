@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Destinations that apps send past the VPN, or that alone go through it.
+ * Destinations that bypass the VPN, or that are the only ones to go through it.
  *
  * @param domains Domains, each with its subdomains.
  * @param networks Addresses and address ranges (CIDR).

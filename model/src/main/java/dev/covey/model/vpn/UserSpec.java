@@ -62,8 +62,8 @@ public record UserSpec(
     }
 
     /**
-     * Returns a copy with new secrets. They end the imported secrets, and a new link ends the imported subscription
-     * URLs.
+     * Returns a copy with new secrets. This retires the imported secrets. A new subscription token also retires the
+     * imported subscription URLs.
      */
     public UserSpec withSecrets(SealedSecret newCredential, SealedSecret newSubscription, String newHash) {
         Optional<ImportedAccount> kept = imported.map(ImportedAccount::withoutSecrets)

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The access state of a VPN user, written by the access controller.
+ * The access state of a VPN user, written by the user limit controller.
  *
  * @param since cluster time of the last state change
  * @param nextResetAt when the usage returns to zero; in the past while that waits for a disabled or expired user

@@ -174,7 +174,7 @@ public final class AgentComponent implements AutoCloseable {
         report.warnings(source, warnings);
     }
 
-    /** Returns how this node is to answer subscription links as a worker. It survives a restart. */
+    /** Returns how this node is to answer requests for subscription URLs as a worker. It survives a restart. */
     public SubscriptionsItem subscriptions() {
         return desired.get(SubscriptionAssigner.PREFIX + context.node().nodeId())
                 .map(Item::getSubscriptions)

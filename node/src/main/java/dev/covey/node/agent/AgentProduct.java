@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A product that runs in a node's agent. Its constructor starts it, and closing it stops none of its workloads. Each
- * default is the answer of a product that has nothing to do there. Thread-safe.
+ * A product that runs in a node's agent. Its constructor starts it, and closing it stops none of its workloads. The
+ * default methods suit a product that has no part in the respective task. Thread-safe.
  */
 interface AgentProduct extends AutoCloseable {
     /** Returns the tasks for the masters' requests. */

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts each product when this node first needs it, so that a node does not even load the code of the others. A node
- * needs a product if it has the product's purpose, an assignment or a request for it, or data that it left.
- * Thread-safe.
+ * Starts each product when this node first needs it, so that a node does not even load the code of unused products. A
+ * node needs a product if the node has the product's purpose, an assignment or a request for the product, or data that
+ * the product left behind. Thread-safe.
  */
 final class AgentProducts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentProducts.class);

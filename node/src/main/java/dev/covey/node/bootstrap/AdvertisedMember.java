@@ -11,9 +11,9 @@ import tools.jackson.databind.JsonNode;
  * A master or witness as listed by {@code /v1/join:check}.
  *
  * @param witness whether it only votes
- * @param address the one that it prefers
+ * @param address its preferred address
  * @param lost whether the cluster has not heard from it
- * @param links all of them; a master that tells of none has one at its address
+ * @param links all of its network links; a master that lists none has one network link, at {@code address}
  */
 record AdvertisedMember(
         String name, boolean witness, String address, boolean lost, List<NodeLink> links, NodePorts ports) {
@@ -35,12 +35,15 @@ record AdvertisedMember(
                 Json.read(master.path("ports"), NodePorts.class));
     }
 
-    /** Returns whether a link is required: the preferred link, and those that both nodes have. */
+    /**
+     * Returns whether a network link is required. The preferred link is required, and so are the links that both nodes
+     * have.
+     */
     boolean needs(NodeLink link, List<NodeLink> others) {
         return link.address().equals(address) || has(others, link.number());
     }
 
-    /** Whether a link with the same number is among them. */
+    /** Whether a network link with the same number is among them. */
     static boolean has(List<NodeLink> links, int number) {
         return links.stream().anyMatch(link -> link.number() == number);
     }

@@ -15,8 +15,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Repeats a join request until a master admits or rejects this machine. The same machine may ask as often as it likes,
- * of any master: it is known by its key, and let in once.
+ * Repeats a join request until a master admits or rejects this machine. A machine may repeat the request any number of
+ * times, to any master. The masters recognize the machine by its key and admit it only once.
  */
 final class JoinAdmissionPoller {
 

@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The HTTPS client for the masters that a join string names. Each connection verifies that the server belongs to the
- * cluster of the string before anything is sent. Safe from any thread.
+ * cluster that issued the join string before anything is sent. Safe from any thread.
  */
 final class JoinClient {
 
@@ -52,7 +52,7 @@ final class JoinClient {
 
     /**
      * Returns the first master of the cluster that answers, or adds the reasons to {@code faults}. Attempts overlap,
-     * because some of a master's addresses may be silent from here.
+     * because some of a master's addresses may not respond to this machine.
      */
     Optional<HostPort> reachable(List<String> faults, TaskRunner tasks) {
         CompletableFuture<Optional<HostPort>> first = new CompletableFuture<>();

@@ -32,10 +32,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Checks before a join that this machine reaches every master and, if it will vote, that they reach it. Nobody dials a
- * worker. One working address of a link is enough. Also finds out from the masters whether this machine is behind NAT.
- * A closed port takes seconds; only a process that has accepted a connection gets longer, because it may be slow.
- * Single-use.
+ * Checks before a join that this machine reaches every master. If this machine will vote, the check also verifies that
+ * the masters reach it. No node needs to connect to a worker. For each network link, one working address is enough. The
+ * check also asks the masters whether this machine is behind NAT.
+ *
+ * <p>A closed port fails the check within seconds. A process that has accepted the connection gets more time, because
+ * it may be slow. Single-use.
  */
 final class JoinConnectivityCheck {
 
@@ -85,7 +87,7 @@ final class JoinConnectivityCheck {
     /** A message, and whether it is an error. */
     private record CheckMessage(String sentence, boolean fault) {}
 
-    /** A port of a master's link, and what it is for. */
+    /** A port of a master's network link, and what it is for. */
     private record Target(AdvertisedMember master, NodeLink link, String use, int port) {}
 
     /** The attempt to reach a target at one address; it has failed if there is a reason. */
@@ -238,7 +240,7 @@ final class JoinConnectivityCheck {
         try {
             return client.send(at, "/v1/join:check", body).path("source").asString("");
         } catch (ProblemException e) {
-            return ""; // The other masters, or the dial-back check, decide.
+            return ""; // The other masters, or the masters' connections back, decide.
         }
     }
 

@@ -51,8 +51,8 @@ public final class NodeJoiner {
     private final PortHolder holder;
 
     /**
-     * A server that holds this machine's ports before the join and must release them for the dial-back check of a
-     * master or witness.
+     * A server that holds this machine's ports before the join and must release them so that the masters can check that
+     * they reach a joining master or witness.
      */
     public interface PortHolder {
         /** Frees the ports. */

@@ -19,7 +19,7 @@ import java.util.Set;
 /**
  * The settings of a node that is about to be created.
  *
- * @param certificate PEM file for the console's port; absent for one of the cluster's own
+ * @param certificate PEM file for the console's port; absent to use a certificate from the cluster's CA
  * @param detected the settings that no option gave, which a join may adjust
  */
 public record NodePlan(
@@ -64,7 +64,7 @@ public record NodePlan(
         return detected.contains(Setting.LINKS) && link.local().isEmpty() && HostLiterals.isPrivate(link.address());
     }
 
-    /** Returns a copy whose only link advertises the address that the masters see. */
+    /** Returns a copy whose only network link advertises the address that the masters see. */
     NodePlan behindNat(String seen) {
         return new NodePlan(
                 name,

@@ -1,4 +1,4 @@
-/** Initializes a node's data directory by creating a cluster or joining one. What fails leaves nothing behind. */
+/** Initializes a node's data directory by creating a cluster or joining one. A failed attempt leaves nothing behind. */
 @NullMarked
 package dev.covey.node.bootstrap;
 

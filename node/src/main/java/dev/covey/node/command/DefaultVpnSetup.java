@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the first route, inbound and user for {@code covey up}. Each step is left out when the thing is there, so
- * that steps which failed can be taken again.
+ * Creates the first route, inbound and user for {@code covey up}. A step is skipped if its resource already exists, so
+ * that the setup can be repeated after a failure.
  */
 final class DefaultVpnSetup {
 

@@ -79,7 +79,7 @@ final class NodeOptions {
 
     private final LinkOptions links = new LinkOptions();
 
-    /** Gives the command that these options are mixed into one option for each link. */
+    /** Gives the command that these options are mixed into one option for each network link. */
     @Spec(Spec.Target.MIXEE)
     void addTo(CommandSpec command) {
         links.addTo(command);

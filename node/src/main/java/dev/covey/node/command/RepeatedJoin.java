@@ -11,7 +11,7 @@ import dev.covey.pki.secretfile.SecretFile;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises {@code covey join} on a machine that belongs to the string's cluster already. */
+/** Recognises {@code covey join} on a machine that belongs to the join string's cluster already. */
 final class RepeatedJoin {
 
     private RepeatedJoin() {}

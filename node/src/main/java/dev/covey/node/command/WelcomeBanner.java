@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prints the console address, client links and join command after {@code covey up} starts a cluster. */
+/** Prints the console address, share links and join command after {@code covey up} starts a cluster. */
 final class WelcomeBanner {
 
     private static final int LINK_TRIES = 150;
@@ -58,7 +58,7 @@ final class WelcomeBanner {
         }
     }
 
-    /** A user has links once a worker serves an inbound; that takes a moment after the start. */
+    /** A user has share links once a worker serves an inbound; that takes a moment after the start. */
     private Api.CheckedLinks links(String user) {
         String path = API + "/users/" + ApiClient.encodeSegment(user) + "/link";
         Api.CheckedLinks links = Api.CheckedLinks.of(client.get(path));

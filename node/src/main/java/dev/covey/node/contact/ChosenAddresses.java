@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers which address of another member's link works from this machine. The node writes the file; commands read it,
- * and so does the node's next start. Thread-safe.
+ * Remembers which address of another member's network link works from this machine. The node writes the file; commands
+ * read the file, and so does the node at its next start. Thread-safe.
  */
 public final class ChosenAddresses {
 

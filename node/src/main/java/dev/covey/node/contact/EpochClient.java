@@ -18,9 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Asks masters for the epoch and position of their database replicas. They prove by the cluster's authority who they
- * are; this machine shows no certificate, because a master that was left outside must get an answer too. Blocks for
- * some seconds at most; safe from any thread.
+ * Asks masters for the epoch and position of their database replicas. The masters authenticate with a certificate from
+ * the cluster's CA. This machine presents no certificate, because a master that a recovery has excluded must get an
+ * answer too. Blocks for some seconds at most; safe from any thread.
  */
 public final class EpochClient {
 

@@ -48,7 +48,7 @@ public final class KnownMasters {
      * A master in the list.
      *
      * @param https its API endpoint
-     * @param agents its agent endpoints, best link first
+     * @param agents its agent endpoints, best network link first
      */
     public record Known(String id, HostPort https, List<HostPort> agents) {}
 

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The changes of addresses that a master has recorded without quorum. Each node has a file of its own, so that the
- * command and the running node need no lock. Blocks on the disk; thread-safe.
+ * The changes of addresses that a master has recorded without quorum. The change for each node is in a separate file,
+ * so that the command and the running node need no lock. Blocks on the disk; thread-safe.
  */
 public record PendingAddresses(DataDirectory directory) {
 
@@ -25,7 +25,7 @@ public record PendingAddresses(DataDirectory directory) {
     private static final String SUFFIX = ".json";
 
     /**
-     * The new links of one node.
+     * The new network links of one node.
      *
      * @param previous the links to replace; the change is void once the node has others
      */

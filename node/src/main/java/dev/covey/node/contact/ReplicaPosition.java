@@ -11,9 +11,9 @@ import java.util.Optional;
  * @param node its node id
  * @param quorum whether a majority confirms what it has
  * @param leader the leader that it knows of; empty for none
- * @param term that it is in
+ * @param term its current Raft term
  * @param changedAt cluster time of the last change that it has
- * @param recoveries all that its cluster has seen, the last one last
+ * @param recoveries all forced recoveries of its cluster, oldest first
  */
 public record ReplicaPosition(
         String node,

@@ -23,9 +23,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Selects one address of a link that has several: the advertised, the private or the IPv6 one. It tests them in the
- * background with a TLS handshake, because another machine may have the same private address. It keeps an address for
- * as long as that works. Thread-safe; never blocks.
+ * Selects one address of a network link that has several: the advertised, the private or the IPv6 address. The selector
+ * tests the addresses in the background. The test is a TLS handshake, because another machine may have the same private
+ * address. The selected address is kept for as long as it works. Thread-safe; never blocks.
  */
 final class LinkAddressSelector {
 
@@ -40,7 +40,7 @@ final class LinkAddressSelector {
     private final Executor threads;
     private final LongSupplier nanos;
 
-    /** When each link is due for its next test. */
+    /** When each network link is due for its next test. */
     private final Map<Target, Long> due = new HashMap<>();
 
     private record Target(String node, List<String> hosts) {}
@@ -59,7 +59,7 @@ final class LinkAddressSelector {
     }
 
     /**
-     * Returns the address to dial now, and starts a test if one is due.
+     * Returns the address to connect to now, and starts a test if one is due.
      *
      * @param port one at which the node presents its member certificate
      */

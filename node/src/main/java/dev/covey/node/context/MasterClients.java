@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** Keeps a client for each master, which trusts that master alone and shows this node's certificate. Thread-safe. */
+/**
+ * Keeps a client for each master. Each client trusts only its master, and presents this node's certificate.
+ * Thread-safe.
+ */
 public final class MasterClients {
 
     private final NodeContext context;

@@ -41,9 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens this node's connections to masters. One that has several links is dialled through a {@link MultipathClient}, by
- * the agent and by the masters' group alike, so that a link that dies ends no session and costs no election; one with a
- * single link is dialled as it is. Safe for use by many threads.
+ * Opens this node's connections to masters. If a master has several network links, both the agent and the database
+ * connect to it through a {@link MultipathClient}. The failure of one network link then ends no session and causes no
+ * election. If a master has a single network link, they connect to it directly. Thread-safe.
  */
 public final class MasterLinks implements MasterDialer, AutoCloseable {
 
@@ -53,7 +53,7 @@ public final class MasterLinks implements MasterDialer, AutoCloseable {
     private static final int LARGEST_LIST = 1 << 20;
 
     /**
-     * The probe interval and failover timeout of links.
+     * The probe interval and failover timeout of network links.
      *
      * @param silence the timeout; on masters at most half the minimum election timeout
      */
@@ -127,7 +127,7 @@ public final class MasterLinks implements MasterDialer, AutoCloseable {
         replica = resources;
     }
 
-    /** Returns a node's links, with a change that is pending on this master applied. */
+    /** Returns a node's network links, with a change that is pending on this master applied. */
     public List<NodeLink> linksOf(String node, NodeSpec spec) {
         return Optional.ofNullable(pending.get(node))
                 .map(PendingAddresses.Change::links)
@@ -217,7 +217,7 @@ public final class MasterLinks implements MasterDialer, AutoCloseable {
         return proxy(master, service).orElseGet(() -> route(master, own));
     }
 
-    /** Returns where to dial a port of a listed master that advertises it at this address. */
+    /** Returns where to connect to reach a port that a listed master advertises at this address. */
     public HostPort route(String master, HostPort advertised) {
         for (Master each : listed) {
             List<HostPort> agents = MastersList.addresses(each);
@@ -232,12 +232,12 @@ public final class MasterLinks implements MasterDialer, AutoCloseable {
         return advertised;
     }
 
-    /** Returns the address of another member's link that this member should dial. */
+    /** Returns the address of another member's network link that this member should connect to. */
     public String host(String member, NodeLink link, NodePorts ports) {
         return selector.host(member, link, ports.raft());
     }
 
-    /** Returns the local port that forwards to a service of a master with several links. */
+    /** Returns the local port that forwards to a service of a master with several network links. */
     public Optional<HostPort> proxy(String master, ForwardedService service) {
         return Optional.ofNullable(clients.get(master)).flatMap(client -> at(client, service));
     }
@@ -247,7 +247,7 @@ public final class MasterLinks implements MasterDialer, AutoCloseable {
         return dialer.dial(master, to(master, ForwardedService.AGENTS, address), listener);
     }
 
-    /** Creates a context for one connection; the peer must be the node that was dialled. */
+    /** Creates a context for one connection; the peer must be the intended node. */
     private SSLContext tls(ExpectedPeer peer) {
         return TlsContexts.context(
                 new ReloadingKeyManager(context.store().member()),
@@ -259,14 +259,14 @@ public final class MasterLinks implements MasterDialer, AutoCloseable {
                         context.clock()));
     }
 
-    /** Returns the health of the monitored links. */
+    /** Returns the health of the monitored network links. */
     public List<LinkReport> linkReports() {
         return clients.entrySet().stream()
                 .flatMap(each -> each.getValue().linkHealth().stream().map(health -> linkReport(each.getKey(), health)))
                 .toList();
     }
 
-    /** Reports name a link by its advertised address, whichever one this node uses. */
+    /** Reports name a network link by its advertised address, whichever address this node uses. */
     private String advertised(String master, String host) {
         return listed.stream()
                 .filter(each -> each.getId().equals(master))

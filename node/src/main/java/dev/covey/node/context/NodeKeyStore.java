@@ -32,8 +32,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The node's keys and certificates on disk, renewed while it runs. A master renews its own, so that a cluster of one
- * that was off for a month comes back by itself. Safe from any thread.
+ * The node's keys and certificates on disk, renewed while it runs. A master renews its own certificate, so that a
+ * single-node cluster that was off for a month recovers by itself. Safe from any thread.
  */
 public final class NodeKeyStore {
 

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Creates and operates the demo's cluster: a master and a worker in each of three zones. Any thread may call its API;
- * the rest is for the thread of the command.
+ * the other methods are for the command's thread.
  */
 final class DemoCluster {
 
@@ -152,7 +152,10 @@ final class DemoCluster {
         return machine.directory().resolve("cli");
     }
 
-    /** Links only the socket: with a node's files, {@code covey status} would dial addresses that it cannot reach. */
+    /**
+     * Symlinks only the socket. With a node's other files, {@code covey status} would try to connect to addresses that
+     * it cannot reach.
+     */
     void updateCommandLine() throws IOException {
         Path sockets = Objects.requireNonNull(
                 progress.retry(this::active).data().apiSocket().getParent());

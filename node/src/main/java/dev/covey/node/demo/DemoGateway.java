@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Lets a browser on this machine into the demo's network. It passes plain connections from loopback to the active
+ * Lets a browser on this machine into the demo's network. It forwards plain connections from loopback to the active
  * master over TLS, so the browser needs no certificate and keeps its address after a failover. Thread-safe.
  */
 final class DemoGateway {
@@ -42,13 +42,13 @@ final class DemoGateway {
         this.loginPath = "/?login=" + secret;
     }
 
-    /** Serves the console, and returns the link that logs in. */
+    /** Serves the console, and returns the URL that logs in. */
     String serveConsole(DemoListener listener) {
         listener.serve(tasks, browser -> relay(browser, connectToMaster(), true));
         return "http://" + listener.address() + loginPath;
     }
 
-    /** Serves the site, and returns its link. */
+    /** Serves the site, and returns its URL. */
     String serveSite(DemoListener listener, DemoSite site) {
         listener.serve(tasks, browser -> relay(browser, site.connect(), false));
         return "http://" + listener.address();

@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.util.concurrent.Semaphore;
 import javax.net.ServerSocketFactory;
 
-/** A port of the demo's own process, open until that ends. Each connection gets a platform thread. */
+/** A port of the demo's own process, open until that process ends. Each connection gets a platform thread. */
 record DemoListener(ServerSocket socket) {
 
     private static final int MAX_CONNECTIONS = 200;

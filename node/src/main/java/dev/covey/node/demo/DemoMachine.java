@@ -118,7 +118,10 @@ final class DemoMachine implements AutoCloseable {
         run("end", server.directory().toString());
     }
 
-    /** Kills a server after cutting its link, so that the other servers hear nothing. On loopback it only kills. */
+    /**
+     * Kills a server after taking down its network link, so that the other servers hear nothing. On loopback it only
+     * kills.
+     */
     void powerOff(DemoServer server) throws IOException {
         if (isolated) {
             run("ip", "link", "set", "dev", server.name(), "down");

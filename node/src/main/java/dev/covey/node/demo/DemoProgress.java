@@ -12,7 +12,10 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for the stages of the demo's work and prints a line for each; a terminal has a live line too. One thread. */
+/**
+ * Waits for the stages of the demo's work and prints a line for each; on a terminal, it also shows a status line that
+ * updates. For one thread.
+ */
 final class DemoProgress {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

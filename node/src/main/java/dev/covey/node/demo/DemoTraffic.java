@@ -92,7 +92,7 @@ final class DemoTraffic {
         counts = counts.plus(outcome, 1);
     }
 
-    /** Counts an open connection that has ended or fallen silent. */
+    /** Counts an open connection that has ended or become unresponsive. */
     void cut() {
         finish(new Counts(0, 0, 1, 0, 0));
     }

@@ -36,7 +36,7 @@ final class DemoVpnApp {
     /**
      * Whose app it is.
      *
-     * @param subscription the path of the user's subscription link
+     * @param subscription the path of the user's subscription URL
      * @param socksPort where Xray listens on loopback
      */
     record Account(String user, String subscription, int socksPort) {
@@ -88,7 +88,7 @@ final class DemoVpnApp {
         }
     }
 
-    /** Returns when the connection is cut, or could not be opened. */
+    /** Returns when the connection breaks, or could not be opened. */
     private void stream(String streamer) {
         boolean open = false;
         try (Socket socket = connect()) {

@@ -6,7 +6,7 @@
  * namespaces and processes.
  *
  * <p>As root, the thread of the command moves to a network namespace of its own, which the threads and processes that
- * it starts inherit. Virtual threads would not, so everything here runs on platform threads.
+ * it starts inherit. Virtual threads would not inherit it, so everything here runs on platform threads.
  */
 @NullMarked
 package dev.covey.node.demo;

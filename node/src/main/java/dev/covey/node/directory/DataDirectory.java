@@ -346,7 +346,7 @@ public final class DataDirectory {
         });
     }
 
-    /** Moves the whole directory aside, to a name that says which cluster it belonged to. */
+    /** Renames the whole directory to a name that says which cluster it belonged to. */
     public Path moveToBackup() {
         stopDaemons();
         ManagedDaemon.stopAll(guests());

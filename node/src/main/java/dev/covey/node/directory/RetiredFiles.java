@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Erases the files of a stopped node that has ended for good. Nobody watches, so it deletes only what Covey wrote:
- * backups that an administrator keeps here stay. Idempotent.
+ * Erases the files of a stopped node that is permanently retired. This runs unattended, so it deletes only the files
+ * that Covey wrote. Backups that an administrator keeps in the data directory stay. Idempotent.
  */
 record RetiredFiles(DataDirectory directory) {
 

@@ -1,6 +1,9 @@
 package dev.covey.node.directory;
 
-/** Why a node has ended for good. Every reason erases its secrets; they differ in what stays. */
+/**
+ * The reason why a node is permanently retired. The node's secrets are erased in every case, but the reasons differ in
+ * what else is kept.
+ */
 public enum RetirementReason {
     /** Its instances, images and own key stay for a restored cluster. */
     CLUSTER_DELETED("cluster-deleted"),

@@ -118,7 +118,7 @@ record ClusterObservation(
                 && probesOf(id).anyMatch(probe -> probe.result() == PortProbe.Result.OPEN);
     }
 
-    /** Whether something shows that Covey does not run on a node. Silence shows nothing. */
+    /** Whether something shows that Covey does not run on a node. A missing response proves nothing. */
     boolean stopped(String id) {
         if (id.equals(self.id())) {
             return !self.running();

@@ -58,10 +58,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Tries what a worker does with containers, with the code that the agent uses: it starts two in a private network,
- * signals a process in one, and connects to it. They have a node id of their own, so the agent ignores them. Their
- * image is this machine's shell, and the sockets are this process's own, opened in the containers' networks. Needs
- * root. Blocks; used once.
+ * Tests that containers work on this worker, using the same code as the agent. The trial starts two containers in a
+ * private network, signals a process in one of them, and connects to it. The containers have a node id of their own, so
+ * the agent ignores them. Their image consists of this machine's shell. The sockets belong to this process, which opens
+ * them inside the containers' networks. Needs root. Blocks; used once.
  */
 final class ContainerTrial {
     private static final String CHECK = "containers";

@@ -101,7 +101,7 @@ public final class DoctorChecks {
         return findings;
     }
 
-    /** Asks only masters that refused this node; a silent one would delay the result. */
+    /** Asks only masters that refused this node; an unresponsive master would delay the result. */
     private Optional<CheckResult> leftOutside(ClusterObservation seen) {
         KnownMasters masters = new KnownMasters(directory, clock);
         List<EpochClient.MasterAddress> refusing = masters.all().stream()

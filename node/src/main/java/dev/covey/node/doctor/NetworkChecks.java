@@ -39,7 +39,7 @@ record NetworkChecks(ClusterObservation seen) {
                 .toList();
     }
 
-    /** Makes one finding for each dead link that the cluster's own warnings do not name yet. */
+    /** Makes one finding for each dead network link that the cluster's own warnings do not name yet. */
     private Stream<CheckResult> deadLinks() {
         List<String> warnings = seen.best().cluster().status().warnings();
         Map<String, String> inUse = new TreeMap<>();
@@ -57,7 +57,7 @@ record NetworkChecks(ClusterObservation seen) {
                         "Check that network; 'covey links' has details."));
     }
 
-    /** If no port answers at a probe's address, returns an open port on another link of its node. */
+    /** If no port answers at a probe's address, returns an open port on another network link of its node. */
     private Optional<PortProbe> detour(PortProbe probe, List<PortProbe> round) {
         List<PortProbe> sameNode = round.stream()
                 .filter(other -> other.node().equals(probe.node()))
@@ -70,7 +70,7 @@ record NetworkChecks(ClusterObservation seen) {
                 .findFirst();
     }
 
-    /** Names the link that a probe tried, or else its address. */
+    /** Names the network link that a probe tried, or else its address. */
     private String link(PortProbe probe) {
         String host = probe.address().host();
         return seen.node(probe.node()).links().stream()

@@ -77,7 +77,9 @@ record NodeChecks(ClusterObservation seen) {
         return lost ? CheckResult.bad("agent", found, remedy) : CheckResult.warn("agent", found, remedy);
     }
 
-    /** The links as the cluster has them; the node's own file keeps those of its join. */
+    /**
+     * The network links as the cluster has them. The node's own file still has the links with which the node joined.
+     */
     private List<NodeLink> links() {
         JsonNode links = seen.node(seen.self().id()).linksJson();
         return links.isEmpty()
@@ -95,7 +97,7 @@ record NodeChecks(ClusterObservation seen) {
                                 probe.address().host().equals(host) && probe.result() == PortProbe.Result.OPEN);
     }
 
-    /** Whether the cluster dials this node at an address where it cannot be reached. */
+    /** Whether the cluster connects to this node at an address where the node cannot be reached. */
     boolean isMisaddressed() {
         return address().verdict() == CheckResult.Verdict.BAD;
     }
@@ -139,7 +141,7 @@ record NodeChecks(ClusterObservation seen) {
         return link.withIpv6(Optional.empty());
     }
 
-    /** Returns the options for all links, with one replaced. */
+    /** Returns the options for all network links, with one replaced. */
     private String options(NodeLink old, NodeLink replacement) {
         return links().stream()
                 .map(link -> link.equals(old) ? replacement : link)
@@ -186,7 +188,7 @@ record NodeChecks(ClusterObservation seen) {
                 : CheckResult.warn("address", found, "Unless that was done: " + remedy + ".");
     }
 
-    /** Options follow the name, so one that looks like an option gives way to the id. */
+    /** Options follow the name, so the id is used instead of a name that looks like an option. */
     private String nodeArgument() {
         String name = seen.name(seen.self().id());
         return name.startsWith("-") ? seen.self().id() : ShellWords.quote(name);

@@ -3,8 +3,8 @@ package dev.covey.node.doctor;
 import dev.covey.master.cluster.membership.connectivity.PortProbe;
 
 /**
- * Whether the cluster has a quorum, as far as this machine can tell. A machine that hears nothing cannot know whether
- * it or the others are cut off, and says so.
+ * Whether the cluster has a quorum, as far as this machine can tell. A machine that gets no replies cannot know whether
+ * it is cut off or the other machines are, and the verdict says so.
  *
  * @param summary the line that every command prints for the quorum
  * @param remedy empty with quorum

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves ACME HTTP-01 challenges on port 80 (RFC 8555, 8.3). It is open only while there is an account to answer for,
- * and has nothing else. Safe from any thread.
+ * Serves ACME HTTP-01 challenges on port 80 (RFC 8555, 8.3). The port is open only while there is an ACME account to
+ * answer challenges for, and serves nothing else. Safe from any thread.
  */
 public final class AcmeChallengeListener implements AutoCloseable {
 

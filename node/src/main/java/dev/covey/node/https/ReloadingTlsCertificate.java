@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate from {@code --tls-cert}, reloaded when its files change. While it cannot be read, what was shown
- * before is shown on; at first that is the node's own. Safe from any thread.
+ * The certificate from {@code --tls-cert}, reloaded when its files change. While the files cannot be read, the node
+ * keeps presenting the previous certificate. If they have never been read, the node presents its own certificate. Safe
+ * from any thread.
  */
 public final class ReloadingTlsCertificate {
 

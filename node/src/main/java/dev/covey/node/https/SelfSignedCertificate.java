@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate that a node shows strangers when it has none from a public CA. It names only the node's public
- * address, and has the key that the cluster's certificate for the same port has. {@link #renewIfDue} is for one thread.
+ * The certificate that a node presents to unauthenticated clients when it has no certificate from a public CA. The
+ * certificate names only the node's public address. It has the same key as the cluster's certificate for the same port.
+ * {@link #renewIfDue} is for one thread.
  */
 public final class SelfSignedCertificate {
 

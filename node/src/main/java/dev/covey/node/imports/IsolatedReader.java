@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Has a {@link SourceParser} read a panel's file, without root and within a time limit. SQLite is written in C, and a
- * crafted file can keep it busy for hours. Blocks.
+ * Reads a panel's file in a {@link SourceParser} process, without root and within a time limit. SQLite is written in C,
+ * and a crafted file can keep it busy for hours. Blocks.
  *
  * @param timePerPart how long each started 100 MB of the file may take
  */

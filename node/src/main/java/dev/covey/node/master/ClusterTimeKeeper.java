@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries a master's cluster time across restarts, and gives a standby the active master's time as its agent hears it.
- * Thread-safe; blocks on disk I/O.
+ * Carries a master's cluster time across restarts, and passes the active master's time, as the local agent receives it,
+ * to a standby master. Thread-safe; blocks on disk I/O.
  */
 final class ClusterTimeKeeper {
     /** How often to call {@link #step}. */

@@ -20,9 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The certificate from the cluster CA that a master presents on its HTTPS port. It follows the names and addresses that
- * the cluster knows of the node, and those that lead to any master, without a restart. While the wall clock and cluster
- * time differ, it is valid by both, because either may be the right one. {@link #renewIfNeeded} is for one thread.
+ * The certificate from the cluster CA that a master presents on its HTTPS port. The certificate covers the node's names
+ * and addresses, and the addresses that lead to any master. It is reissued without a restart when they change. While
+ * the wall clock and cluster time differ, the certificate is valid according to both, because either may be correct.
+ * {@link #renewIfNeeded} is for one thread.
  */
 final class ConsoleCertificate {
 

@@ -6,10 +6,10 @@ import dev.covey.node.context.NodeContext;
 import java.util.Optional;
 
 /**
- * Calls this node's own REST API on behalf of an operation, with a token, as the command line does. It is no call
- * between nodes.
+ * Calls this node's own REST API on behalf of an operation, with a token, as the command line does. It is not used for
+ * calls between nodes.
  *
- * @param token as root on this machine has it
+ * @param token the token that root on this machine uses
  */
 record LocalApiClient(NodeContext context, String token) {
 

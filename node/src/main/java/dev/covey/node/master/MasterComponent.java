@@ -292,7 +292,7 @@ public final class MasterComponent implements MemberComponent {
         return new SwapJob.Dependencies(commands(), store.quorum(), metrics, context.clock(), TaskRunner::pause);
     }
 
-    /** Creates the server that forwards multi-link connections to this node's ports. */
+    /** Creates the server that forwards connections from redundant network links to this node's ports. */
     private MultipathServer multipathServer() {
         NodeFile node = context.node();
         return new MultipathServer(

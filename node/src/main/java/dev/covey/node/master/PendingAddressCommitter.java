@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves in the cluster the addresses that this master recorded without quorum, once it has one. Blocks; for one thread.
+ * Commits the address changes that this master recorded while it had no quorum, as soon as the quorum is back. Blocks;
+ * for one thread.
  *
  * @param fresh returns a view that a majority confirms, if there is one
  */

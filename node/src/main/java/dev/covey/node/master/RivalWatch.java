@@ -13,8 +13,8 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Lets the active master ask the masters from before the last recovery or restore whether they run another incarnation.
- * Blocks.
+ * Detects a rival copy of the cluster. The active master asks the nodes that were masters before the last recovery or
+ * restore whether they run another incarnation of the database. Blocks.
  *
  * @param time cluster time
  */

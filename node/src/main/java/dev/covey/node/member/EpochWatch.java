@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Polls the other masters to detect a recovery that has excluded this one. Masters that were left outside and come back
- * together have a majority of what they know, so nobody else would tell them.
+ * Polls the other masters to detect a recovery that has excluded this one. Excluded masters that come back together can
+ * form a majority of the old membership. Without this check, they would never learn of the recovery.
  */
 public final class EpochWatch implements Runnable {
 

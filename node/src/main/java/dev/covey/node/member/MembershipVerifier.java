@@ -16,8 +16,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Decides who belongs to the cluster: the nodes in the database, by id and pinned key. A master whose copy is empty or
- * behind also accepts the nodes that a newer source vouches for; otherwise nobody could bring it up to date.
+ * Decides who belongs to the cluster: the nodes in the database, by id and pinned key. A master whose copy of the
+ * database is empty or outdated also accepts the nodes that a newer source vouches for. Otherwise no node could bring
+ * that master up to date.
  */
 public final class MembershipVerifier implements MemberPolicy {
 

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** Connects the database to a node's identity and links. A witness runs only this and its agent. */
+/** Connects the database to a node's identity and network links. A witness runs only this and its agent. */
 public final class StoreComponent implements MemberComponent {
 
     private final MasterLinks links;

@@ -8,7 +8,7 @@ import dev.covey.wire.RefusalCodes;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/** Ends a node that was removed or whose cluster was deleted: stops its workloads and erases its secrets. Blocks. */
+/** Retires a node that was removed or whose cluster was deleted: stops its workloads and erases its secrets. Blocks. */
 public final class NodeRetirement {
 
     private static final String AFTERWARDS =

@@ -32,9 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops this node's master component as its role changes. Becomes one, or a mere worker, while the agent's
- * work goes on. A witness is and stays a member without being a master. {@link #onRoleAssigned},
- * {@link #needsMasterKeys} and what ends the database may come from any thread; all else is for one.
+ * Starts and stops this node's master component when the node's role changes. The node becomes a master, or a plain
+ * worker, while its agent keeps working. A witness is always a database member and never a master. {@link
+ * #onRoleAssigned}, {@link #needsMasterKeys} and the notice that the database has ended may come from any thread. All
+ * other methods are for one thread.
  */
 final class NodeRoleManager implements NodeRoles, AutoCloseable {
 

@@ -3,7 +3,7 @@ package dev.covey.node.program;
 import java.util.function.LongSupplier;
 
 /**
- * Starts a full collection whenever the heap has grown by half. The serial collector would first fill the old
+ * Starts a full collection whenever the heap has grown by half. Otherwise the serial collector would first fill the old
  * generation with garbage up to {@code -Xmx}. Only a full collection gives memory back and fits the young generation to
  * the load. For one thread.
  */

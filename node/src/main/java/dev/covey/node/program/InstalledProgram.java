@@ -38,7 +38,7 @@ public final class InstalledProgram {
         return runsFrom(folder);
     }
 
-    /** Removes every version that nothing runs from, and the links to them. */
+    /** Removes every version that nothing runs from, and the symlinks to them. */
     public void remove() throws IOException {
         List<String> links = Files.readAllLines(folder.resolve(MARK));
         Path newest = folder.resolveSibling("covey");

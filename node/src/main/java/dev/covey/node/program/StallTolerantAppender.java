@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes log lines on a thread of its own, so that a frozen disk or journal stops nothing else. Callers wait briefly
- * for their line, so none is lost when the process exits. While the output is stalled they do not wait, and lines
- * beyond the queue's capacity are dropped. Thread-safe.
+ * for their line, so no line is lost when the process exits. While the output is stalled, callers do not wait, and
+ * lines beyond the queue's capacity are dropped. Thread-safe.
  */
 final class StallTolerantAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 

@@ -16,8 +16,8 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * Reads a copy of a stopped single-master data directory as a backup. One of several masters may lack acknowledged
- * writes, so its directory needs quorum recovery instead.
+ * Reads a copy of a stopped single-master data directory as a backup. A master in a cluster with several masters may
+ * lack acknowledged writes, so its directory needs quorum recovery instead.
  */
 public record CopiedDirectory(DataDirectory copy) {
 

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param quorum whether a majority confirms it
  * @param voters the node ids of the members that vote, as far as it knows
  * @param changedAt cluster time of the last change that it has
- * @param staleSeconds since when no majority has confirmed it, if a process can tell
+ * @param staleSeconds for how long no majority has confirmed the replica, if a running process can tell
  */
 record LocalReplica(
         long incarnation,

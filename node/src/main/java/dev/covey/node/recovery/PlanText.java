@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Renders a recovery plan as text or JSON.
  *
- * @param now of this machine's clock
+ * @param now the time on this machine's clock
  */
 public record PlanText(RecoveryPlan plan, Instant now) {
 

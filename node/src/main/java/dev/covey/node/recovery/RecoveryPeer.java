@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * Another database member, as seen by the master that plans a recovery.
  *
  * @param endpoints where its API may be, best first
- * @param inbounds how many inbounds go with it
+ * @param inbounds how many inbounds the cluster loses if this member is excluded
  */
 record RecoveryPeer(String id, String name, List<HostPort> endpoints, int inbounds) {
 

@@ -62,7 +62,7 @@ final class SystemdService implements SystemService {
                 .toList();
     }
 
-    /** systemctl does not sync the link that starts the unit at boot. */
+    /** systemctl does not sync the symlink that starts the unit at boot. */
     private static void syncLinks() {
         SystemCommands.run(
                 "sync",

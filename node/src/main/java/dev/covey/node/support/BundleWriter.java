@@ -10,7 +10,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import tools.jackson.databind.JsonNode;
 
-/** Writes the files of a support bundle. Nothing gets in without being redacted. For one thread. */
+/** Writes the files of a support bundle. All content is redacted before it is written. For one thread. */
 final class BundleWriter {
     private final ZipOutputStream zip;
     private final SecretRedactor redactor;

@@ -125,7 +125,7 @@ public record SupportBundle(DataDirectory directory, Supplier<ApiClient> api, Cl
         }
     }
 
-    /** Follows no links: a confined daemon could point one at a key. */
+    /** Follows no symlinks: a confined daemon could point one at a key. */
     private static List<Path> find(Path top, String names) {
         try (Stream<Path> found = Files.find(
                 top,

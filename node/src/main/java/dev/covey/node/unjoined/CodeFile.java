@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The root-only file that holds the join page's access code. Not in the data directory: a join takes only an empty one,
- * also after this process was killed.
+ * The root-only file that holds the join page's access code. The file is outside the data directory, because a join
+ * requires an empty data directory, even after this process was killed.
  */
 final class CodeFile implements AutoCloseable {
 

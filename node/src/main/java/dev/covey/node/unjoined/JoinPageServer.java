@@ -32,8 +32,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the join page over HTTPS with a temporary self-signed certificate. Steps aside while a coming master's ports
- * are checked. Safe from any thread.
+ * Serves the join page over HTTPS with a temporary self-signed certificate. The server releases its port while the
+ * ports of a joining master are checked. Safe from any thread.
  */
 final class JoinPageServer implements NodeJoiner.PortHolder, AutoCloseable {
 

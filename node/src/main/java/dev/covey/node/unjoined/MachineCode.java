@@ -12,8 +12,9 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * The 80-bit access code for the join page, printed on the machine itself. After five wrong codes in a row a network
- * gets one try in half a minute; others are not affected. Safe from any thread.
+ * The 80-bit access code for the join page, printed on the machine itself. After five wrong codes in a row from one
+ * client network, that network gets one attempt every 30 seconds. Other networks are not affected. Safe from any
+ * thread.
  */
 final class MachineCode {
 

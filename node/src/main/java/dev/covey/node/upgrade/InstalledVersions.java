@@ -18,9 +18,9 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * The versions of Covey on this machine, in the install script's layout: a folder {@code covey-DIGEST} for each, the
- * link {@code covey} to the one in use, and {@code covey.previous}. A node that runs from a checkout or a Debian
- * package moves to this layout at its first upgrade.
+ * The versions of Covey on this machine, in the install script's layout: a folder {@code covey-DIGEST} for each
+ * version, the symlink {@code covey} to the version in use, and {@code covey.previous}. A node that runs from a
+ * checkout or a Debian package moves to this layout at its first upgrade.
  *
  * @param running the real path of the installation that the node runs from
  */
@@ -30,7 +30,7 @@ record InstalledVersions(Path running) {
     private static final Path DEFAULT_PREFIX = Path.of("/opt");
     private static final long MIN_FREE_MEGABYTES = 1000;
 
-    /** Returns the versions of a node's process, or of the default link if it does not run. */
+    /** Returns the versions of a node's process, or of the default symlink if it does not run. */
     static InstalledVersions of(Optional<String> process) throws IOException {
         Path home = process.flatMap(
                         pid -> arguments(pid).filter(word -> word.endsWith(JAR)).findFirst())
@@ -126,7 +126,7 @@ record InstalledVersions(Path running) {
         }
     }
 
-    /** Points the link in use, and the command on the PATH, at an installation. */
+    /** Points the symlink to the version in use, and the command on the PATH, at an installation. */
     void activate(Path home) throws IOException {
         DurableFiles.symlink(current(), home);
         Path command = Path.of("/usr/local/bin/covey");

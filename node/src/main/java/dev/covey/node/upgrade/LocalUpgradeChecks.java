@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Asks the masters, of this version or the one before, whether one node may change its version now. Blocks. */
+/**
+ * Asks the masters whether one node may change its version now. The masters may run this version or the previous one.
+ * Blocks.
+ */
 record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
     /** Throws if the feature level rules the version out. Unreachable masters are ignored. */
     void requireFeatureLevel(ReleaseVersion target) {

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param from the installation that the node ran from
  * @param to the installation to run
  * @param expires when a switch without an outcome, as after a power failure, counts as failed
- * @param outcome absent while it runs; then why it failed, or an empty text
+ * @param outcome absent while the switch runs; afterwards the reason why it failed, or an empty text on success
  */
 record SwitchRecord(
         String attempt, String from, String to, int timeoutSeconds, Instant expires, Optional<String> outcome) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Carries out the active master's upgrade orders and passes other requests on. Thread-safe. */
+/** Carries out the active master's upgrade orders and forwards other requests. Thread-safe. */
 public final class UpgradeOrderHandler implements NodeRequestListener {
     private final DataDirectory directory;
     private final Clock clock;

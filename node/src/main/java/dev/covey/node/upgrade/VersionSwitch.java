@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Restarts a node's service with another version, and restores the old one unless the node becomes healthy. This runs
- * in a process of its own, from the program that started it: the rollback depends neither on the new version nor on a
- * master.
+ * Restarts a node's service with another version, and restores the old one unless the node becomes healthy. The switch
+ * runs in a separate process, from the version of the program that started it. The rollback therefore depends neither
+ * on the new version nor on a master.
  *
  * @param service restarts the node's service from an installation
  */

@@ -18,8 +18,9 @@ import java.util.concurrent.Semaphore;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Sends administrators who ask a worker or a witness to the masters. A master must first recognize the hash of their
- * token or session; everybody else gets the usual 404. Thread-safe; blocks for a bounded time.
+ * Refers administrators to the masters when they send a request to a worker or a witness. A master must first recognize
+ * the hash of the administrator's token or session. Every other client gets the usual 404. Thread-safe; blocks for a
+ * bounded time.
  */
 final class MasterReferral {
 

@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ACME certificate of a former master, whose name is in users' links. The node shows the masters' shared
- * certificate only until it has ordered one for its own name. Other workers order nothing. For one thread.
+ * The ACME certificate of a former master, whose name is in users' subscription URLs. The node presents the masters'
+ * shared certificate only until it has ordered a certificate for its own name. Other workers order nothing. For one
+ * thread.
  */
 final class WorkerAcmeCertificate {
 
@@ -61,7 +62,7 @@ final class WorkerAcmeCertificate {
                 shared.chain() + sealer.openText(PublicCertificate.ROW, shared.key()));
     }
 
-    /** Reads the certificate to show, if this node has one. */
+    /** Reads the certificate to present, if this node has one. */
     Optional<TlsCredentials> load() {
         return Stream.of(inherited, own)
                 .filter(Files::exists)

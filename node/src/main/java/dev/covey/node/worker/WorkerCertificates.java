@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate that a worker shows to apps: the one from {@code --tls-cert}, else the one from ACME, else a
+ * The certificate that a worker presents to apps: the one from {@code --tls-cert}, else the one from ACME, else a
  * self-signed one. {@link #refresh} is for one thread.
  */
 public final class WorkerCertificates {

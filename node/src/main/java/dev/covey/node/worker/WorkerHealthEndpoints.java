@@ -11,9 +11,9 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What programs on this machine may ask a node that is no master: {@code /healthz}, {@code /readyz} and
- * {@code /metrics}, by HTTPS on loopback, on the port where a master has its API; so one check fits every node. Safe
- * from any thread.
+ * Serves {@code /healthz}, {@code /readyz} and {@code /metrics} to local programs on a node that is not a master. The
+ * endpoints use HTTPS on loopback, on the port where a master has its API, so that the same health check works on every
+ * node. Safe from any thread.
  */
 final class WorkerHealthEndpoints {
 

@@ -35,9 +35,10 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
- * The HTTPS ports of a node that is not a master, with the masters' server and limits. It serves the
- * {@link WorkerRoutes} to this machine, and to others only if a subscription link can name this node: it has been a
- * master, or a published URL has its address. Start and close it from one thread.
+ * The HTTPS ports of a node that is not a master, with the masters' server and limits. It serves the {@link
+ * WorkerRoutes} to clients on this machine. It serves other clients only if a subscription URL can point to this node.
+ * That is the case if the node has been a master, or if a published URL has the node's address. Start and close it from
+ * one thread.
  */
 public final class WorkerHttpsPort implements AutoCloseable {
 
@@ -138,7 +139,7 @@ public final class WorkerHttpsPort implements AutoCloseable {
                 .toList();
     }
 
-    /** Says which ports that links name are not open. */
+    /** Returns warnings about the ports of subscription URLs that are not open. */
     public List<String> warnings() {
         return Stream.concat(warnings.stream(), importedUrls.warnings().stream())
                 .toList();

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Routes the requests on a worker's HTTPS port: subscriptions for everybody, probes for this machine only, and the way
- * to the masters for administrators. Everything else gets a bare status. Never throws. Thread-safe.
+ * Routes the requests on a worker's HTTPS port: subscriptions for everybody, probes for this machine only, and a
+ * referral to the masters for administrators. Everything else gets a bare status. Never throws. Thread-safe.
  */
 record WorkerRoutes(SubscriptionRoute subscriptions, Function<ApiRequest, ApiResponse> probes, MasterReferral referral)
         implements Function<ApiRequest, ApiResponse> {

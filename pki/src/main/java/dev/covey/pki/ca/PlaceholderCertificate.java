@@ -11,9 +11,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Creates self-signed certificates, for servers that must not say whose they are. Nobody trusts them. They look like
- * the result of {@code openssl req -x509 -addext subjectAltName=…}, and no field follows from another, so a scanner
- * that has read this code cannot tell them from those of other servers.
+ * Creates self-signed certificates, for servers that must not reveal who runs them. No client trusts these
+ * certificates. They look like the result of {@code openssl req -x509 -addext subjectAltName=…}, and no field is
+ * derived from another. Even a scanner whose author has read this code cannot distinguish them from other servers'
+ * certificates.
  */
 public final class PlaceholderCertificate {
 

@@ -13,10 +13,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The directory {@code pki} of a node: {@code node.key}, {@code node.crt}, {@code authorities.crt}, and
- * {@code server.key}, mode 0700 with files of mode 0600; {@code node.key.next} while the key is being replaced, and
- * {@code former-authorities.crt} after a CA was replaced. Each file is replaced as a whole; a crash between two leaves
- * a set that fits together. One process uses a directory.
+ * Stores a node's keys and certificates in its directory {@code pki}. The directory has mode 0700, and its files have
+ * mode 0600. It holds {@code node.key}, {@code node.crt}, {@code authorities.crt} and {@code server.key}. It also holds
+ * {@code node.key.next} while the key is being replaced, and {@code former-authorities.crt} after a CA was replaced.
+ *
+ * <p>Each file is replaced atomically, and a crash between two replacements leaves a consistent set of files. Only one
+ * process may use a directory.
  */
 public final class IdentityDirectory {
 

@@ -13,9 +13,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A challenge-response check by which a master verifies that its dial-back reached the joining machine. The machine
- * sends a one-time nonce over TLS; the master then dials back with a challenge and expects its HMAC-SHA-256 (RFC 2104)
- * under the nonce. A port scanner learns nothing. Immutable, thread-safe and redacted when printed.
+ * A challenge-response check by which a master verifies that its connection back to a joining machine has reached that
+ * machine. The machine sends a one-time nonce over TLS. The master then connects to the machine, sends a challenge, and
+ * expects the challenge's HMAC-SHA-256 (RFC 2104) under the nonce. A port scanner learns nothing. Immutable,
+ * thread-safe and redacted when printed.
  */
 public final class DialProof {
 

@@ -34,7 +34,7 @@ public abstract class ChainTrustManager extends X509ExtendedTrustManager {
      */
     protected abstract void checkServer(X509Certificate[] chain, @Nullable String dialled) throws CertificateException;
 
-    /** Returns no issuer, because a server sends this list to every stranger. */
+    /** Returns no issuer, because a server sends this list to every unauthenticated client. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0];

@@ -29,9 +29,10 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the HTTPS port of other nodes, asking for their cluster's own certificate. It pools connections, follows no
- * redirect, and uses HTTP/1.1 unless a request names another version. Callers choose whom to trust and how long to
- * wait. An interrupted wait throws {@link InterruptedIOException} and keeps the thread's flag. Safe from any thread.
+ * Calls the HTTPS port of other nodes, and asks them to present the certificate from the cluster's CA. It pools
+ * connections, follows no redirect, and uses HTTP/1.1 unless a request names another version. Callers choose whom to
+ * trust and how long to wait. An interrupted wait throws {@link InterruptedIOException} and keeps the thread's
+ * interrupt flag set. Safe from any thread.
  */
 public final class NodeHttpsClient implements AutoCloseable {
 

@@ -58,7 +58,10 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         this.strangers = strangers;
     }
 
-    /** Returns a node's key manager for other nodes. As a server, it refuses the handshakes of strangers. */
+    /**
+     * Returns a node's key manager for other nodes. As a server, it refuses the handshakes of clients that do not ask
+     * for the node's server name.
+     */
     public static ReloadingKeyManager ofNode(ReloadableCredentials node) {
         String name = ServerNames.ofNode(
                 PeerName.of(node.current().certificate()).orElseThrow().id());
@@ -122,7 +125,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         if (found == null) {
             return null;
         }
-        // The digest of the CA's certificate would tell a stranger the cluster's server name.
+        // The digest of the CA's certificate would tell an unauthenticated client the cluster's server name.
         return found.chain().stream()
                 .filter(each -> !alias.startsWith(PUBLIC) || !isClusterRoot(each))
                 .toArray(X509Certificate[]::new);

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** A server's key manager that shows other certificates for some server names. Thread-safe. */
+/** A server's key manager that presents other certificates for some server names. Thread-safe. */
 public final class ServerNameKeyManager extends X509ExtendedKeyManager {
     private static final String PREFIX = "name-";
 

@@ -9,8 +9,9 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * The server names (SNI, RFC 6066) that ask a node for a certificate of its cluster. They derive from what strangers do
- * not know, so a scan gets no such certificate (decision 59). They authenticate nobody.
+ * The server names (SNI, RFC 6066) that ask a node for a certificate of its cluster. The names are derived from values
+ * that unauthenticated clients do not know, so a scanner never gets such a certificate (decision 59). Knowing a name
+ * does not authenticate a client.
  */
 public final class ServerNames {
 

@@ -97,8 +97,8 @@ public final class TlsContexts {
     }
 
     /**
-     * Returns client parameters that ask for a certificate of the cluster. With the JDK's HTTP client, dial by IP
-     * address: it replaces the name by a host name.
+     * Returns client parameters that ask for a certificate of the cluster. With the JDK's HTTP client, connect by IP
+     * address, because that client otherwise replaces the server name with the host name.
      *
      * @param serverName one of {@link ServerNames}
      */

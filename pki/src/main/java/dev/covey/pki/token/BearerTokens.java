@@ -52,7 +52,7 @@ public final class BearerTokens {
         return SESSION.matcher(text).matches();
     }
 
-    /** The token in a subscription link: 142 random bits. */
+    /** The token in a subscription URL: 142 random bits. */
     public String subscription() {
         return text(24);
     }

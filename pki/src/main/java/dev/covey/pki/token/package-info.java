@@ -1,5 +1,5 @@
 /**
- * Bearer tokens for the API, sessions and subscription links. They are looked up by hash and have enough entropy for
+ * Bearer tokens for the API, sessions and subscription URLs. They are looked up by hash and have enough entropy for
  * plain SHA-256.
  */
 @NullMarked

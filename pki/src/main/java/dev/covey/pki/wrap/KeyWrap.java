@@ -14,8 +14,8 @@ import org.bouncycastle.util.BigIntegers;
 
 /**
  * Encrypts a secret to a P-256 key with HPKE (RFC 9180) in base mode: DHKEM(P-256, HKDF-SHA256), HKDF-SHA256 and
- * AES-256-GCM. A box is the encapsulated key followed by the ciphertext. The sender is not authenticated: what comes
- * over a network must come over an authenticated connection.
+ * AES-256-GCM. A box is the encapsulated key followed by the ciphertext. The sender is not authenticated: a box that is
+ * sent over a network must use an authenticated connection.
  */
 public final class KeyWrap {
 

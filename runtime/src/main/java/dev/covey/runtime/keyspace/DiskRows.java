@@ -4,7 +4,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Rows that masters keep on disk only (decision 71). They are written, replicated, encrypted and backed up like all
- * rows, but views and watches do not show them. An instance streams all of them from a database or a backup.
+ * rows, but views and watches do not show them. An instance of this type streams all of them from a database or a
+ * backup.
  */
 @FunctionalInterface
 public interface DiskRows {

@@ -17,8 +17,8 @@ import java.util.SequencedSet;
  * network over its limit loses its oldest connection, and a full listener closes the oldest connection of the network
  * that has the most.
  *
- * <p>A listener releases the permit as soon as the peer has authenticated, so that strangers can only displace other
- * strangers.
+ * <p>A listener releases the permit as soon as the peer has authenticated, so that unauthenticated clients can displace
+ * only other unauthenticated clients.
  */
 public final class ConnectionLimiter {
 

@@ -10,8 +10,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
 /**
- * Addresses the Unix sockets in a private directory at any depth. An address has at most 107 bytes (unix(7)), so it
- * names the directory by an open file descriptor. Thread-safe.
+ * Provides addresses for the Unix sockets in a private directory, however long the directory's path is. A socket
+ * address has at most 107 bytes (unix(7)), so the address refers to the directory through an open file descriptor.
+ * Thread-safe.
  */
 public final class SocketDirectory implements AutoCloseable {
 
@@ -31,7 +32,7 @@ public final class SocketDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns whether a link leads to a file; false if either is missing. */
+    /** Returns whether a symlink leads to a file; false if either is missing. */
     public static boolean isSame(Path link, Path directory) {
         try {
             return Files.isSameFile(link, directory);

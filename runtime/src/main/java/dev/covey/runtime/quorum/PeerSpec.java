@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record PeerSpec(String node, List<HostPort> addresses) {
 
-    /** Maximum number of addresses: one per link. */
+    /** Maximum number of addresses: one per network link. */
     public static final int MAX_ADDRESSES = 8;
 
     public PeerSpec {

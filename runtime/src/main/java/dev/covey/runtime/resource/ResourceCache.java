@@ -20,9 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Caches decoded resources by the content of their rows. What a command has decoded before its commit thus serves all
- * who read it afterwards. It also keeps the newest list of each kind. The cache takes a fixed share of the heap and is
- * cleared when full. Thread-safe.
+ * Caches decoded resources by the content of their rows. A resource that a command has decoded before its commit is
+ * therefore reused by all later readers. The cache also keeps the newest list of each kind. The cache takes a fixed
+ * share of the heap and is cleared when full. Thread-safe.
  */
 public final class ResourceCache {
 

@@ -18,8 +18,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Merges several transactions into one, and shows the rows as they will be after it, so that each transaction can be
- * built on the result of those before it. Unlike other views it changes, and is for one thread at a time.
+ * Merges several transactions into one, and shows the rows as they will be after the merged transaction. Each
+ * transaction can therefore build on the result of the previous ones. Unlike other views, this view is mutable, and is
+ * for one thread at a time.
  */
 public final class PendingChanges implements StoreView {
 

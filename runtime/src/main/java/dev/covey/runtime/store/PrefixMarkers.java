@@ -10,7 +10,8 @@ import java.util.List;
  * writes the marker row of its directory, and conditions compare the markers.
  *
  * <p>A directory is a key up to its second slash, or its first if it has only one: {@code r/user/}, {@code c/}. A
- * condition on any other prefix also fails for changes next to that prefix.
+ * condition on a prefix that is not a directory is less precise: it also fails when a neighbouring key outside the
+ * prefix changes.
  */
 final class PrefixMarkers {
 

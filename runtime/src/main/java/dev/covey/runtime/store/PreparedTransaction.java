@@ -13,8 +13,8 @@ import java.util.Set;
 /**
  * Translates a transaction on rows into one on keys, for implementations of {@link Store}.
  *
- * @param claim under which the submitting master is active
- * @param keys what that master has applied so far
+ * @param claim the leader's claim under which the submitting master is active
+ * @param keys the key space that this master has applied so far
  */
 public record PreparedTransaction(StoreTransaction transaction, LeaderClaim claim, KeySpace keys) {
 

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Identifies the life of a database between restores and forced recoveries. A new cluster has incarnation 1. A later
- * one consists of its starting time and a random number, so two that start from the same data differ, and the later one
- * is higher. Its revisions start there too, so no client can mistake another incarnation's revision for a current one
- * (decision 43).
+ * Identifies the life of a database between restores and forced recoveries. A new cluster has incarnation 1. The number
+ * of a later incarnation consists of its starting time and a random part. Two incarnations that start from the same
+ * data therefore have different numbers, and the later one has the higher number. An incarnation's revisions also start
+ * from its number, so no client can mistake another incarnation's revision for a current one (decision 43).
  */
 public final class StoreIncarnation {
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * once.
  *
  * @param epoch a controller's fencing token, which must match the stored claim
- * @param requests the ids that make retries idempotent, each with the subject that the store remembers for it. If one
- *     of several is known, the transaction is refused as a conflict.
+ * @param requests the ids that make retries idempotent, each with the subject that the store remembers for it. If there
+ *     are several ids and the store already knows one of them, the transaction is refused as a conflict.
  * @param actor for diagnostics, such as {@code admin:ada} or {@code controller:placement}
  * @param reason a short description for diagnostics
  */

@@ -3,8 +3,8 @@ package dev.covey.runtime.time;
 import java.time.Duration;
 
 /**
- * A timeout that follows a slow peer or machine: twice the longest delay of the last five minutes. Times are monotonic
- * nanoseconds. Thread-safe.
+ * A timeout that adapts to a slow peer or machine. It is twice the longest delay of the last five minutes. Times are
+ * monotonic nanoseconds. Thread-safe.
  */
 public final class AdaptiveTimeout {
 

@@ -4,9 +4,9 @@ import java.time.Duration;
 
 /**
  * The timeouts that keep a singleton instance from running twice when its worker is partitioned. The worker counts from
- * when it <em>sent</em> the last acknowledged heartbeat. Masters count from when they <em>received</em> the last one,
- * which is later; a new active master counts from its claim, which is later still. Both use monotonic clocks, whose
- * rates may differ by {@link #RATE_ERROR} each.
+ * when it <em>sent</em> the last acknowledged heartbeat. Masters count from when they <em>received</em> the last
+ * heartbeat, which is later. A new active master counts from its claim, which is later still. Both use monotonic
+ * clocks, whose rates may differ by {@link #RATE_ERROR} each.
  *
  * @param lease when the worker asks the singleton to stop
  */

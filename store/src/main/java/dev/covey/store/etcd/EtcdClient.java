@@ -81,7 +81,7 @@ public final class EtcdClient implements AutoCloseable {
                 .build();
     }
 
-    /** Returns the name of the socket at which etcd dials another member. */
+    /** Returns the name of the socket through which etcd connects to another member. */
     public static String peerSocket(String node) {
         return node + PORT;
     }

@@ -19,8 +19,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory copy of the local etcd without its {@link DiskRows}: one read at a revision, then one watch from the
- * next. Its revision never falls. Thread-safe, but only one thread may call {@link #follow}.
+ * An in-memory copy of the local etcd without its {@link DiskRows}. The mirror reads all keys at one revision, and then
+ * watches for changes from the next revision. Its revision never decreases. Thread-safe, but only one thread may call
+ * {@link #follow}.
  */
 public final class EtcdMirror {
 

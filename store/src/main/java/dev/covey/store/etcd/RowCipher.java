@@ -26,7 +26,7 @@ import javax.crypto.spec.GCMParameterSpec;
  * hold (decision 58). The rows that a witness needs are authenticated but not encrypted. Thread-safe.
  *
  * <p>A stored value is the key id (4 bytes), a random nonce (12), the content, the tag (16) and a CRC-32C (4). etcd's
- * file has no checksums; this one tells a failing disk from a forgery, and a witness can verify it.
+ * file has no checksums; the CRC distinguishes a failing disk from a forgery, and a witness can verify the CRC.
  */
 public final class RowCipher {
 

@@ -100,7 +100,7 @@ final class PeerConnection implements Closeable {
         return MemberStatus.parseFrom(bytes);
     }
 
-    /** Closes the plain socket, because TLS would block to say goodbye over a dead link. */
+    /** Closes the plain socket, because TLS would block to say goodbye over a dead network link. */
     @Override
     public void close() {
         closeQuietly(socket);

@@ -14,12 +14,12 @@ public interface PeerDirectory {
     /** Returns where a node listens according to this member's rows, best address first. */
     List<HostPort> addresses(String node);
 
-    /** Returns the address to dial for one that a node advertises, which may differ behind NAT. */
+    /** Returns the address to connect to, given an address that a node advertises. The two may differ behind NAT. */
     default HostPort route(String node, HostPort advertised) {
         return advertised;
     }
 
-    /** Returns a local port that carries connections to a node over several links, if any. */
+    /** Returns a local port that carries connections to a node over several network links, if any. */
     Optional<HostPort> proxy(String node);
 
     /** Returns whether a node was removed and must lose the connections that it has. */

@@ -37,7 +37,7 @@ final class PeerLink implements AutoCloseable {
     private static final Duration MAX_IDLE_POLL = Duration.ofSeconds(1);
     private static final Duration REDIAL = Duration.ofSeconds(1);
 
-    /** etcd's streams carry a heartbeat every 1.7 s, but etcd never gives up on a silent one. */
+    /** etcd's streams carry a heartbeat every 1.7 s, but etcd never gives up on an unresponsive stream. */
     private static final Duration TUNNEL_IDLE = Duration.ofSeconds(15);
 
     private static final Duration POOL_IDLE = Duration.ofMinutes(1);
@@ -57,7 +57,7 @@ final class PeerLink implements AutoCloseable {
 
     private final Set<PeerTunnel> tunnels = ConcurrentHashMap.newKeySet();
 
-    /** etcd outlives this link, and would wait for ever to send a snapshot on a connection that nobody reads. */
+    /** etcd outlives this object, and would wait for ever to send a snapshot on a connection that nobody reads. */
     private final Set<SocketChannel> accepted = ConcurrentHashMap.newKeySet();
 
     private final Deque<Pooled> pool = new ConcurrentLinkedDeque<>();
@@ -131,7 +131,7 @@ final class PeerLink implements AutoCloseable {
         }
     }
 
-    /** Leaves time for two more polls before the member counts as silent. */
+    /** Leaves time for two more polls before the member counts as unresponsive. */
     private Duration idleInterval() {
         return Duration.ofMillis(
                 Math.clamp(network.timeout().toMillis() / 3, POLL.toMillis(), MAX_IDLE_POLL.toMillis()));
@@ -154,7 +154,7 @@ final class PeerLink implements AutoCloseable {
             return idle ? idleInterval() : POLL;
         } catch (IOException e) {
             disconnect();
-            // A proxy for several links accepts the connection and then closes it.
+            // A proxy for several network links accepts the connection and then closes it.
             boolean refused = old == null && (e instanceof ConnectException || e.getCause() instanceof EOFException);
             update(state.lost(refused ? PeerState.Reachability.REFUSED : PeerState.Reachability.SILENT));
             if (socket.isOpen() && !lastError.equals(e.toString())) {
@@ -248,7 +248,7 @@ final class PeerLink implements AutoCloseable {
         }
     }
 
-    /** Dials on the accepting thread, so that a link has one handshake at a time. */
+    /** Connects on the accepting thread, so that only one handshake with this member runs at a time. */
     private void openTunnel(SocketChannel etcd) throws IOException {
         accepted.removeIf(channel -> !channel.isOpen());
         accepted.add(etcd);
@@ -303,7 +303,7 @@ final class PeerLink implements AutoCloseable {
         PeerTunnel tunnel = new PeerTunnel(remote, etcd, clock);
         tunnels.add(tunnel);
         try {
-            // A stream may carry bytes one way only, so the poller watches for silence instead.
+            // A stream may carry bytes in one direction only, so the poller detects an unresponsive member instead.
             remote.setReadTimeout(Duration.ZERO);
             tunnel.run(tasks::executeHeavy);
             remote.setReadTimeout(POOL_IDLE.multipliedBy(2));

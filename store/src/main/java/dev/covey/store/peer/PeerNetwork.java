@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Maintains a link to every other database member and serves their incoming connections. Thread-safe. */
+/**
+ * Maintains a connection to every other database member, and serves the connections that those members open.
+ * Thread-safe.
+ */
 public final class PeerNetwork implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
@@ -56,7 +59,7 @@ public final class PeerNetwork implements AutoCloseable {
     private volatile @Nullable PeerListener listener;
     private volatile MemberRole announced = MemberRole.of(MemberStatus.getDefaultInstance());
 
-    /** Creates a network without links; {@code onPeerDown} must not block. */
+    /** Creates a network without peers; {@code onPeerDown} must not block. */
     public PeerNetwork(
             Owner owner, PeerDirectory directory, SocketDirectory sockets, Runnable onPeerDown, Clock clock) {
         this.owner = owner;
@@ -73,7 +76,7 @@ public final class PeerNetwork implements AutoCloseable {
         bound.start(directory.tls(), this::serve);
     }
 
-    /** Opens and closes links as members come and go. Call it regularly from one thread. */
+    /** Opens and closes the connections to members as they are added and removed. Call it regularly from one thread. */
     public void reconcile() {
         reports.values().removeIf(report -> clock.since(report.at()).compareTo(REPORT_LIFETIME) > 0);
         Set<String> wanted = members();
@@ -161,8 +164,8 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /**
-     * Returns where to dial a member. What any peer reports comes last: one that was told of new addresses while there
-     * was no quorum passes them on this way.
+     * Returns the addresses at which to connect to a member. The addresses that any peer reports come last. They let a
+     * peer spread new addresses that it was given while there was no quorum.
      */
     List<HostPort> addresses(String node) {
         Stream<HostPort> direct = Stream.of(

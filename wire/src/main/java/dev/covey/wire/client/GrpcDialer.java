@@ -30,14 +30,15 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Opens agent sessions and link streams to other nodes over gRPC with mutual TLS. One thread serves all connections.
+ * Opens agent sessions and the streams of network links to other nodes over gRPC with mutual TLS. One thread serves all
+ * connections.
  */
 public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, AutoCloseable {
 
     /** The maximum size of a message from a master, in bytes. */
     public static final int MAX_BYTES = 4 << 20;
 
-    /** A fixed window saves the ping with which gRPC would measure the link after each heartbeat. */
+    /** A fixed window saves the ping with which gRPC would measure the connection after each heartbeat. */
     private static final int WINDOW_BYTES = 2 << 20;
 
     private static final int CONNECT_MILLIS = 2_000;
@@ -84,7 +85,7 @@ public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, A
                 .maxInboundMessageSize(MAX_BYTES)
                 .flowControlWindow(WINDOW_BYTES)
                 .executor(executor)
-                // Dial masters directly, ignoring any configured proxy.
+                // Connect to masters directly, ignoring any configured proxy.
                 .proxyDetector(target -> null)
                 .disableRetry()
                 .build();

@@ -5,7 +5,7 @@ import dev.covey.wire.v1.Frame;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Delivers the frames of a link's gRPC stream to a listener, and reports its close once. */
+/** Delivers the frames of a network link's gRPC stream to a listener, and reports its close once. */
 public final class FrameObserver implements StreamObserver<Frame> {
 
     private final LinkStream.FrameListener listener;

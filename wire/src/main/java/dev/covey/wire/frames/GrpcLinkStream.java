@@ -4,7 +4,7 @@ import dev.covey.wire.link.LinkStream;
 import dev.covey.wire.v1.Frame;
 import io.grpc.stub.StreamObserver;
 
-/** Sends a link's frames on a gRPC stream. It serializes calls, because gRPC streams are not thread-safe. */
+/** Sends a network link's frames on a gRPC stream. It serializes calls, because gRPC streams are not thread-safe. */
 public final class GrpcLinkStream implements LinkStream {
 
     private final StreamObserver<Frame> out;

@@ -1,4 +1,4 @@
-/** Implements the link streams of {@link dev.covey.wire.link} on gRPC, for both client and server. */
+/** Implements the network link streams of {@link dev.covey.wire.link} on gRPC, for both client and server. */
 @NullMarked
 package dev.covey.wire.frames;
 

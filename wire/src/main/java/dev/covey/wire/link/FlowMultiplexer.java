@@ -15,8 +15,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Multiplexes all forwarded connections between two nodes onto the active link. When the link changes, it resends all
- * unacknowledged segments. Thread-safe.
+ * Multiplexes all forwarded connections between two nodes onto the active network link. When another network link
+ * becomes active, it resends all unacknowledged segments. Thread-safe.
  */
 final class FlowMultiplexer {
 
@@ -94,7 +94,7 @@ final class FlowMultiplexer {
         return Frame.newBuilder().setSegment(segment).build();
     }
 
-    /** Handles a segment received on any link. */
+    /** Handles a segment received on any network link. */
     void arrived(DataSegment segment) {
         long id = segment.getFlow();
         if (segment.getEnd() == DataSegment.End.BROKEN) {

@@ -3,7 +3,7 @@ package dev.covey.wire.link;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The services of another node to which connections can be forwarded over its links. */
+/** The services of another node to which connections can be forwarded over its network links. */
 public enum ForwardedService {
     /** A master's agent port. */
     AGENTS(1),

@@ -4,7 +4,7 @@ import dev.covey.model.net.HostPort;
 import java.time.Duration;
 
 /**
- * The measured health of one link to another node.
+ * The measured health of one network link to another node.
  *
  * @param healthy whether the node responds on it
  * @param active whether connections currently use it

@@ -2,7 +2,7 @@ package dev.covey.wire.link;
 
 import dev.covey.wire.v1.Frame;
 
-/** A stream of frames between two nodes over one link. Non-blocking and thread-safe. */
+/** A stream of frames between two nodes over one network link. Non-blocking and thread-safe. */
 public interface LinkStream {
 
     /** Sends a frame, in order. Unsent frames are lost if the connection fails. */

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the stream and health of one link to another node, and decides when to redial. Not thread-safe. */
+/** Tracks the stream and health of one network link to another node, and decides when to reconnect. Not thread-safe. */
 final class MonitoredLink {
 
-    /** A stream that does not respond for this long is redialled. */
+    /** A stream that does not respond for this long is opened again. */
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** The delay between attempts. */
@@ -40,12 +40,12 @@ final class MonitoredLink {
         return address;
     }
 
-    /** Returns whether to dial now. */
+    /** Returns whether to connect now. */
     boolean isDue(long now) {
         return stream == null && (!failed || now - dialled > REDIAL_NANOS);
     }
 
-    /** Records a dialled stream, which may still fail to connect. */
+    /** Records a newly opened stream, which may still fail to connect. */
     void opened(LinkStream opened, long now) {
         stream = opened;
         estimator = new RoundTripEstimator(minTimeout);
@@ -113,12 +113,12 @@ final class MonitoredLink {
         return greeted && !estimator.isSilent(now);
     }
 
-    /** Returns whether the link has been healthy for longer than {@code span}. */
+    /** Returns whether the network link has been healthy for longer than {@code span}. */
     boolean isHealthyFor(Duration span, long now) {
         return isHealthy(now) && now - healthySince > span.toNanos();
     }
 
-    /** Returns the link's health for display. */
+    /** Returns the network link's health for display. */
     LinkHealth health(boolean inUse, long now) {
         return new LinkHealth(address, isHealthy(now), inUse, estimator.roundTrip(), estimator.late(now));
     }

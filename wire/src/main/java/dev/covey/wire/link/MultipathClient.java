@@ -17,14 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards connections to another node over the best of its healthy links. It keeps a stream open on every link, fails
- * over when the active one stops responding, and fails back once a better one is stable. Thread-safe.
+ * Forwards connections to another node over the best of its healthy network links. It keeps a stream open on every
+ * link, fails over when the active link stops responding, and fails back once a better link is stable. Thread-safe.
  */
 public final class MultipathClient implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MultipathClient.class);
 
-    /** How long a better link must be healthy before failing back, to avoid flapping. */
+    /** How long a better network link must be healthy before failing back, to avoid flapping. */
     private static final Duration HOLD = Duration.ofSeconds(5);
 
     private final String node;
@@ -35,7 +35,7 @@ public final class MultipathClient implements AutoCloseable {
     private String process = "";
     private long flows;
 
-    /** Opens link streams without blocking. */
+    /** Opens streams on network links without blocking. */
     @FunctionalInterface
     public interface Dialer {
         /** Starts connecting to an address, where the peer must authenticate as {@code node}. */
@@ -48,18 +48,18 @@ public final class MultipathClient implements AutoCloseable {
      * @param threads each connection blocks two for its lifetime
      * @param nanos a monotonic clock
      * @param process a random id of this process
-     * @param silence the minimum time without a response before a link counts as down
+     * @param silence the minimum time without a response before a network link counts as down
      */
     public record Dependencies(
             Dialer dialer, Executor threads, LongSupplier nanos, String process, Supplier<Duration> silence) {}
 
-    /** Creates a client without links; see {@link #setAddresses}. */
+    /** Creates a client without network links; see {@link #setAddresses}. */
     public MultipathClient(String node, Dependencies dependencies) {
         this.node = node;
         this.dependencies = dependencies;
     }
 
-    /** Sets the addresses of the node's links, best first. Connections survive the change. */
+    /** Sets the addresses of the node's network links, best first. Connections survive the change. */
     public synchronized void setAddresses(List<HostPort> addresses) {
         List<MonitoredLink> before = links;
         links = addresses.stream()
@@ -73,7 +73,7 @@ public final class MultipathClient implements AutoCloseable {
                 .forEach(link -> link.path().ifPresent(LinkStream::close));
     }
 
-    /** Sends a heartbeat on every link and redials closed ones. Call it periodically. */
+    /** Sends a heartbeat on every network link and reopens closed streams. Call it periodically. */
     public synchronized void sendHeartbeats() {
         long now = dependencies.nanos.getAsLong();
         for (MonitoredLink link : links) {
@@ -164,7 +164,7 @@ public final class MultipathClient implements AutoCloseable {
         }
     }
 
-    /** Returns the health of each link, best first. */
+    /** Returns the health of each network link, best first. */
     public synchronized List<LinkHealth> linkHealth() {
         long now = dependencies.nanos.getAsLong();
         return links.stream().map(link -> link.health(isActive(link), now)).toList();

@@ -12,9 +12,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * One end of a forwarded connection, which delivers data once and in order across link changes. Sequence numbers and
- * acknowledgements work as in TCP (RFC 9293, 3.4). There is no retransmission timer, because an open link is reliable.
- * Thread-safe.
+ * One end of a forwarded connection, which delivers data once and in order even when the active network link changes.
+ * Sequence numbers and acknowledgements work as in TCP (RFC 9293, 3.4). There is no retransmission timer, because an
+ * open stream is reliable. Thread-safe.
  */
 final class MultipathFlow {
 
@@ -83,7 +83,7 @@ final class MultipathFlow {
         notifyAll();
     }
 
-    /** Returns the unacknowledged segments in order, for resending on another link. */
+    /** Returns the unacknowledged segments in order, for resending on another network link. */
     synchronized List<DataSegment> inFlight() {
         return List.copyOf(inFlight);
     }

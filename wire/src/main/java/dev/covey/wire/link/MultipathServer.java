@@ -14,7 +14,10 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts link streams from other nodes and forwards the connections on them to this node's services. Thread-safe. */
+/**
+ * Accepts a stream on each network link from other nodes, and forwards the connections in those streams to this node's
+ * services. Thread-safe.
+ */
 public final class MultipathServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(MultipathServer.class);

@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.function.Supplier;
 
 /**
- * Estimates a link's round-trip time and share of late responses from its heartbeats. Times are monotonic nanoseconds.
- * Not thread-safe.
+ * Estimates a network link's round-trip time and share of late responses from its heartbeats. Times are monotonic
+ * nanoseconds. Not thread-safe.
  */
 final class RoundTripEstimator {
 
@@ -40,7 +40,7 @@ final class RoundTripEstimator {
         return last;
     }
 
-    /** Records the response to a heartbeat and to all earlier ones, since a link preserves order. */
+    /** Records the response to a heartbeat and to all earlier ones, since a network link's stream preserves order. */
     void answered(long number, long now) {
         while (!open.isEmpty() && open.getFirst().number <= number) {
             long took = now - open.removeFirst().at;

@@ -67,7 +67,7 @@ public final class GrpcAgentServer implements AutoCloseable {
      * @param at port 0 for any free port
      * @param tls its trust manager decides who may connect
      * @param replyListener receives replies to node requests
-     * @param links receives connections that nodes forward over redundant links
+     * @param links receives connections that nodes forward over redundant network links
      */
     public GrpcAgentServer(
             InetSocketAddress at,
@@ -88,7 +88,7 @@ public final class GrpcAgentServer implements AutoCloseable {
                 .addTransportFilter(handshakes)
                 .directExecutor()
                 .maxInboundMessageSize(MAX_BYTES)
-                // A fixed window saves the ping with which gRPC would measure the link after each heartbeat.
+                // A fixed window saves the ping with which gRPC would measure the connection after each heartbeat.
                 .flowControlWindow(MAX_BYTES)
                 .maxInboundMetadataSize(MAX_METADATA_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_A_CONNECTION)

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the connections that have not finished mutual TLS. A stranger gets no further than that, and an agent that has
- * finished it no longer counts. Thread-safe.
+ * Limits the connections that have not finished mutual TLS. An unauthenticated client never gets past the handshake. An
+ * agent that has finished the handshake no longer counts towards the limit. Thread-safe.
  */
 final class HandshakeLimiter extends ServerTransportFilter {
 

@@ -9,7 +9,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
 
-/** Accepts the gRPC link streams over which other nodes forward connections to this one. */
+/** Accepts the gRPC streams, one for each network link, over which other nodes forward connections to this one. */
 final class LinkGrpcService extends LinksGrpc.LinksImplBase {
 
     private final MultipathServer host;

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the rules' on-change commands and reports their results. It compares states rather than following events, so a
- * node that was off runs each command once when it returns. Blocks; for one thread at a time.
+ * Runs the rules' on-change commands and reports their results. The runner compares states rather than following
+ * events. A node that was offline therefore runs each command once when it returns. Blocks; for one thread at a time.
  */
 public final class ConfigHookRunner {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigHookRunner.class);

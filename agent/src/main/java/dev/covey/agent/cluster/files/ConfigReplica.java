@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A node's copy of the configuration files: an index, and one file for each content. The index is replaced only after
- * its contents are on disk, so a crash leaves a state that the cluster once had. Thread-safe; readers never wait for a
- * master.
+ * its contents are on disk, so after a crash the copy is always in a state that the cluster once had. Thread-safe;
+ * readers never wait for a master.
  */
 public final class ConfigReplica {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigReplica.class);

@@ -10,8 +10,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps a replica current: when a heartbeat announces a change, and before reads. It runs at most one background
- * synchronization at a time, and none while the files are unused. Thread-safe.
+ * Keeps the node's replica of the configuration files up to date. It synchronizes when a heartbeat announces a change,
+ * and before reads. At most one background synchronization runs at a time, and none runs while the files are unused.
+ * Thread-safe.
  */
 public final class ConfigSynchronizer {
     /** A read does not ask the master if a synchronization ended this recently. */

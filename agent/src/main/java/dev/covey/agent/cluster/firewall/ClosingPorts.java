@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks the published ports of instances that have just left the node's rules. Their containers take a while to stop,
- * and must not be open to everyone meanwhile. Not thread-safe.
+ * Tracks the published ports of instances that have just been removed from the node's firewall rules. The containers
+ * take a while to stop, and their ports must not be open to everyone meanwhile. Not thread-safe.
  */
 final class ClosingPorts {
     private static final Duration GRACE = Duration.ofMinutes(2);

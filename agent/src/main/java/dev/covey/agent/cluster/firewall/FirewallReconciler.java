@@ -26,7 +26,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the kernel's rules equal to the assigned ones, and reports on them. Thread-safe. */
+/**
+ * Keeps the firewall rules in the kernel equal to the rules assigned to this node, and reports their state.
+ * Thread-safe.
+ */
 public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration IDLE = Duration.ofHours(1);

@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 /**
  * Translates compiled rules to input for {@code nft -f}, which replaces the table in one transaction.
  *
- * <p>During a trial the table holds both rulesets. Packets take the new one while a set element with a timeout exists,
- * so the kernel itself returns to the confirmed rules.
+ * <p>While a change awaits confirmation (a trial), the table holds both the confirmed and the new ruleset. The new
+ * ruleset applies only while a set element with a timeout exists. When that element expires, the kernel returns to the
+ * confirmed rules by itself.
  */
 final class NftablesScript {
     private static final int ICMP = 1;
@@ -150,8 +151,9 @@ final class NftablesScript {
 
     /**
      * Connection tracking may start with this table. It then takes the next packet of an open TCP connection for a new
-     * connection, in whichever direction that packet goes. Such a packet has no SYN flag, so it cannot open one. From
-     * strangers it still has to pass the rules: the kernel's reset would answer a port scan.
+     * connection, in whichever direction that packet goes. Such a packet has no SYN flag, so it cannot open one. An
+     * incoming packet from outside the cluster still has to pass the rules, because the kernel's reset would answer a
+     * port scan.
      */
     private static String openConnections(FirewallChain chain, Map<String, String> sets) {
         String accept = "tcp flags & (syn | rst | ack) == ack ct state new accept\n";

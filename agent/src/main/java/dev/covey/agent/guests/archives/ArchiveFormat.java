@@ -21,9 +21,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
 
 /**
- * The archive of an instance is a tar file with, in this order, its manifest, a raw disk for each volume, followed by
- * the UEFI variables if a virtual machine boots from it, and for a container its image's configuration and its own
- * files.
+ * Defines the archive of an instance, which is a tar file. The manifest comes first, followed by a raw disk for each
+ * volume. If a virtual machine boots from a volume, its UEFI variables follow that volume's disk. The archive of a
+ * container ends with its image's configuration and its own files.
  */
 final class ArchiveFormat {
     static final String MANIFEST = "manifest.json";

@@ -47,7 +47,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The masters' requests to copy archives of instances and to maintain backup repositories.
+ * Handles the masters' requests to copy archives of instances and to maintain backup repositories.
  *
  * @param directory holds temporary files and restic's cache
  */

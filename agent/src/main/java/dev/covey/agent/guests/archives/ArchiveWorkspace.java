@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * What one request works with. Closing it deletes its files.
+ * The working environment of one archive request. Closing the workspace deletes its files.
  *
  * @param directory private to the request
  * @param abandon says when nobody waits for the result any longer

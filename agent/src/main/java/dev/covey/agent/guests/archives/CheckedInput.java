@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A stream that runs a check after each read, and releases what it came from when it is closed. */
+/** A stream that runs a check after each read, and releases its source when it is closed. */
 final class CheckedInput extends InputStream {
     private final InputStream in;
     private final Check check;

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Keeps archives in a restic repository. A backup is one snapshot with one file; its host is the instance's id, and its
- * tags describe it.
+ * Keeps archives in a restic repository. A backup is one snapshot with one file; the snapshot's host is the instance's
+ * id, and the snapshot's tags describe the backup.
  *
  * @param cache restic's copy of the repository's indexes
  */

@@ -13,8 +13,9 @@ import java.util.Optional;
  * The AppArmor profile of Podman's containers.
  *
  * <p>With {@code no-new-privileges}, crun stacks the container's profile onto its own. A process then has a label such
- * as {@code containers-default//&crun}, which Podman's default profile does not know as a peer, so that no process may
- * signal another. This profile denies the same things, and knows itself in any stack.
+ * as {@code containers-default//&crun}. Podman's default profile does not accept that label as a peer, so no process
+ * may signal another. This profile denies the same operations as the default one, but accepts itself as a peer in any
+ * stack of profiles.
  */
 record AppArmorProfile(HostPrograms programs) implements HostResource {
     static final String NAME = "covey-container";

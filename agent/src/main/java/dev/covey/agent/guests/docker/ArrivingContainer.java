@@ -13,7 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Receives what a {@link RootSender} sends, and creates the container. Thread-safe: each call waits for the last. */
+/**
+ * Receives what a {@link RootSender} sends, and creates the container. Thread-safe: each call waits for the previous
+ * one to finish.
+ */
 final class ArrivingContainer implements MigrationEngine.Arrival {
 
     private static final long MAX_ROOT_BYTES = 1L << 40;

@@ -8,7 +8,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A container's place on a bridge, which it has from its start to its end.
+ * A container's attachment to a bridge network. It lasts from the container's start until the container stops.
  *
  * @param container the engine's id
  * @param gateway the bridge's address with its prefix length

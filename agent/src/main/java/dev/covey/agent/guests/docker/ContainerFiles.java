@@ -26,8 +26,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Reads a container's files directly, with find(1) and tar(1), also after the container has stopped. The engines' API
- * can only export all of them. A child process has the container's root as its working directory, which keeps that
- * mount readable with every storage driver. For one thread.
+ * can only export all files at once. A child process has the container's root as its working directory, which keeps
+ * that mount readable with every storage driver. For one thread.
  */
 final class ContainerFiles implements AutoCloseable {
 
@@ -45,7 +45,7 @@ final class ContainerFiles implements AutoCloseable {
      * A file of any type.
      *
      * @param name see {@link ContainerRoots#plain}
-     * @param stamp changes with its content, owner, mode, links and inode
+     * @param stamp changes with its content, owner, mode, hard link count and inode
      */
     record FileState(String name, long stamp, boolean directory, long bytes) {}
 
@@ -169,7 +169,7 @@ final class ContainerFiles implements AutoCloseable {
 
     /**
      * Adds own files to an archive, directories without their content. The container must have stopped: a running one
-     * could replace a directory with a link to the worker's files meanwhile.
+     * could replace a directory with a symlink to the worker's files meanwhile.
      *
      * @param names with all their parents
      * @param list a scratch file

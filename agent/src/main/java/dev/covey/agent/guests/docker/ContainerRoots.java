@@ -26,8 +26,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Turns a container's own files into an image, so that they outlive the container when its settings change or it
- * migrates. A commit would not do: it keeps the container's environment, and leaves out the directories that the image
- * declares as volumes, where databases keep their data.
+ * migrates. The engine's commit operation is not suitable, because it keeps the container's environment. It also leaves
+ * out the directories that the image declares as volumes, where databases keep their data.
  *
  * @param repository holds these images, tagged with the ids of their instances
  */

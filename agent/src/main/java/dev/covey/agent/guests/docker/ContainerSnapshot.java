@@ -21,8 +21,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes an image of a container's files that has nothing of the container's identity. Its configuration is that of the
- * container's image, so no variable of the container can be in it. It has one layer, so no deleted file can either.
+ * Makes an image of a container's files that contains nothing of the container's identity. The new image takes its
+ * configuration from the container's original image, so it cannot contain the container's environment variables. The
+ * new image has a single layer, so it cannot contain deleted files either.
  *
  * @param command the instance's command; empty for its image's
  */

@@ -30,7 +30,7 @@ record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive
     private static final int CHUNK_BYTES = 16 << 10;
     private static final String DEFAULT_REGISTRY = "https://index.docker.io/v1/";
 
-    /** A followed log may be silent for as long as its reader stays. */
+    /** A followed log may produce no output for as long as its reader stays connected. */
     private static final Duration FOLLOW_TIMEOUT = Duration.ofDays(365);
 
     @Override

@@ -15,8 +15,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Decides once whether a worker's containers are in Podman or in Docker, and records that. The other engine would find
- * none of them, and each would be created again, empty, beside the one that runs. Thread-safe.
+ * Decides once whether a worker's containers are in Podman or in Docker, and records the decision. After a switch, the
+ * other engine would find none of the containers. The agent would then create an empty duplicate of each running
+ * container. Thread-safe.
  */
 final class EngineChoice implements DockerConnection.Connector {
     /** The environment variable for a non-standard socket, such as {@code unix:///run/x.sock}. */

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * The bridges, the packet rules and the name server that the engine has set up for a node's running containers. An
- * engine does that when a container starts, and never looks again. Podman can be asked to repeat it. Docker does so
- * only when it restarts, which would also stop the administrator's own containers.
+ * engine sets them up when a container starts, and never checks them again. Podman can be asked to repeat the setup.
+ * Docker repeats it only when it restarts, which would also stop the administrator's own containers.
  */
 final class EngineNetworking implements HostResource {
     private static final Duration RELOAD_TIMEOUT = Duration.ofMinutes(1);

@@ -87,7 +87,7 @@ final class EngineRequest {
         return header("Content-Type", "application/x-tar").header("Transfer-Encoding", "chunked");
     }
 
-    /** Sets how long the engine may be silent. */
+    /** Sets how long the engine may send nothing. */
     EngineRequest timeout(Duration timeout) {
         silence = timeout;
         return this;

@@ -13,7 +13,8 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Streams the input and output of a command in a container (Docker Engine API 1.41, "Hijacking" and "Stream format").
- * The connection stops being HTTP, and its input ends before its output. Each may use its own thread.
+ * The connection switches from HTTP to a raw stream, and the input can end before the output. Input and output may each
+ * use their own thread.
  */
 final class ExecStream implements AutoCloseable {
 

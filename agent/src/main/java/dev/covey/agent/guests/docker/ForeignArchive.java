@@ -14,9 +14,9 @@ import org.apache.commons.compress.archivers.tar.TarFile;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads an untrusted image archive in Docker's format or in the OCI image layout. An engine never gets such an archive
- * itself: it would adopt the archive's names, and pass its annotations on to the runtime and to systemd. For one
- * thread.
+ * Reads an untrusted image archive in Docker's format or in the OCI image layout. Such an archive is never given to an
+ * engine directly. The engine would adopt the image names in the archive, and forward its annotations to the runtime
+ * and to systemd. For one thread.
  */
 final class ForeignArchive implements AutoCloseable {
 

@@ -16,9 +16,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Podman's API service. Debian's Podman has none that runs by itself, and the one behind podman.socket logs every
- * request. So Covey starts its own, outside the agent's session and control group, which the containers' monitors
- * (conmon) and name server inherit. The next agent adopts it. Thread-safe.
+ * Runs Podman's API service. On Debian no such service runs by default, and the one behind podman.socket logs every
+ * request, so Covey starts its own. The service runs outside the agent's session and control group, because the
+ * containers' monitors (conmon) and the name server inherit both from it. A restarted agent adopts the running service.
+ * Thread-safe.
  */
 final class PodmanService {
     /** For a node that lacks the program, as in a container, or that is given this socket instead of root's rights. */

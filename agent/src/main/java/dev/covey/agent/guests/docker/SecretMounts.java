@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * Keeps containers' secret files outside their root file systems, so that no snapshot, export or migration has them.
- * Any user in the container can read a file; on the worker, its private directory protects it. Thread-safe.
+ * Any user in the container can read a file; on the worker, a private directory protects the file. Thread-safe.
  *
  * @param directory holds one directory for each container that has such files
  */

@@ -16,8 +16,9 @@ import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The absence of the engine's forwarding rules for containers that no longer run. Restoring a saved rule set brings
- * such rules back. They would take over a published port, or publish the container that has their address now.
+ * Deletes the engine's port forwarding rules for containers that no longer run. Such rules come back when somebody
+ * restores a saved rule set. A stale rule could take over a published port, or expose whichever container now has the
+ * old container's address.
  */
 final class StaleForwards implements HostResource {
     /** Podman removes a container's rules a moment after its end. */

@@ -15,10 +15,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives new containers a user namespace with {@link ContainerIds}, where the worker can. Nothing in an instance's
- * settings or image takes it away.
+ * Gives new containers a user namespace with {@link ContainerIds}, if the worker supports that. Neither an instance's
+ * settings nor its image can turn the user namespace off.
  *
- * @param environment the agent's
+ * @param environment the agent's environment variables
  * @param proc the directory /proc
  */
 record UserNamespaces(Map<String, String> environment, Path proc) {

@@ -28,8 +28,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps the nftables table that limits where this worker's guests connect, and forwards what passes it. The rules stay
- * while the agent is down, and until the last guest's interface is gone. Methods block and are thread-safe.
+ * Maintains the nftables table that limits where this worker's guests may connect, and forwards the traffic that the
+ * table allows. The rules stay in place while the agent is down, and until the last guest's interface is gone. Methods
+ * block and are thread-safe.
  */
 public final class GuestEgressFilter implements StepLoop.Step {
     private static final String PREFIX = "guest-egress/";

@@ -4,7 +4,10 @@ import dev.covey.agent.platform.hoststate.ChangeCounters;
 import dev.covey.agent.platform.hoststate.HostResource;
 import java.io.IOException;
 
-/** Rules for guests in a firewall of another program. Applying them does nothing while that firewall blocks nothing. */
+/**
+ * Rules that let guests' traffic through a firewall that another program manages. Applying the rules does nothing while
+ * that firewall blocks nothing.
+ */
 interface FirewallPassage extends HostResource {
     /** Removes the rules, also those of an earlier agent. */
     void remove() throws IOException;

@@ -8,8 +8,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Guests' interfaces in firewalld's zone {@code trusted}, where Podman puts its own networks too. firewalld owns its
- * table, so it is asked. It forgets the request when it reloads. It lets published ports pass by itself.
+ * Puts guests' interfaces into firewalld's zone {@code trusted}, where Podman puts its own networks too. firewalld owns
+ * its table, so Covey asks firewalld to make the change. firewalld forgets the change when it reloads. Published ports
+ * need no rule, because firewalld already lets them pass.
  */
 record FirewalldPassage(HostPrograms programs) implements FirewallPassage {
     /** A plus sign stands for any ending. */

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a worker forward its guests' packets: the kernel's setting, the address translation for outgoing connections,
- * and a passage through each other firewall. It overrides a firewall's default policy, and none of its rules.
- * Thread-safe; blocks.
+ * Makes a worker forward its guests' packets. This needs the kernel's forwarding setting, address translation for
+ * outgoing connections, and rules in every other firewall on the machine. Those rules override a firewall's default
+ * policy, but none of its explicit rules. Thread-safe; blocks.
  */
 public final class GuestForwarding {
     private static final Logger LOG = LoggerFactory.getLogger(GuestForwarding.class);

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two chains in iptables' table {@code filter}, for ufw, for Docker's policy DROP, and for rules written by hand. They
- * are entered after the administrator's own rules, where a packet would otherwise meet the default policy.
+ * Lets guests' traffic through iptables, with two chains in the table {@code filter}. This covers ufw, Docker's policy
+ * DROP, and hand-written rules. A packet enters the chains after the administrator's own rules, just before the default
+ * policy would apply.
  */
 final class IptablesPassage implements FirewallPassage {
     private static final String TO_GUEST = "-o cvy-+ ";

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The kernel's forwarding of IPv4. Each interface has a switch of its own, which network managers set as well. Covey
- * keeps those of its own interfaces and of the default route, and leaves the others to the administrator.
+ * Keeps IPv4 forwarding turned on in the kernel. Each interface has its own forwarding setting, which network managers
+ * change as well. Covey maintains the setting on its own interfaces and on the interface of the default route. It
+ * leaves the other interfaces to the administrator.
  */
 record KernelForwarding() implements HostResource {
     /** A line of /proc/net/route whose destination and mask are zero (route(8)). */

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Rules at the end of the dropping chains that an administrator has written with nft, usually in /etc/nftables.conf.
- * Published ports pass, as they do with Docker.
+ * Lets guests' traffic through the chains that an administrator has written with nft, usually in /etc/nftables.conf. It
+ * appends rules to each chain that drops packets. Published ports pass, as they do with Docker.
  *
  * @param owner is the comment of each rule
  */

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Applies ufw's rules for incoming traffic to published ports. The kernel forwards such a packet with the guest's
- * address and port, so ufw's own rules never match it. Each is repeated with the destination that the client asked for.
+ * Applies ufw's rules for incoming traffic to published ports. The kernel rewrites the destination of such a packet to
+ * the guest's address and port, so ufw's own rules never match the packet. This class repeats each rule, matching the
+ * original destination that the client connected to.
  */
 final class UfwRules {
     private static final String USER_CHAIN = "-A ufw-user-input ";

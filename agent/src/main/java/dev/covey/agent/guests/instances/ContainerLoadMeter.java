@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Measures how much CPU one container uses, how much it wants, and whether requests wait in it. For one thread at a
- * time.
+ * Measures how much CPU one container uses, how much CPU it demands, and whether requests are queued in it. For one
+ * thread at a time.
  *
- * <p>Demand is the usage during the time in which the container was not stalled. Waiting multiplies usage instead of
- * adding to it, so an idle container on a busy machine stays idle.
+ * <p>Demand is the usage during the time in which the container was not stalled. Time spent waiting for a CPU scales
+ * the usage up instead of being added to it. An idle container on a busy machine therefore still counts as idle.
  */
 final class ContainerLoadMeter {
     private static final int SAMPLES = 10;

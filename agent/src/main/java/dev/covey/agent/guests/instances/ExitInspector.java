@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Finds out why an instance has ended, and says it in words. Thread-safe.
+ * Finds out why an instance has ended, and describes the reason for users. Thread-safe.
  *
  * @param clusterMillis the cluster's time, in milliseconds since the epoch
  */

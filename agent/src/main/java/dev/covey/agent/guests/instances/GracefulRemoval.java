@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets a deleted container shut down before it is removed, if it had a shutdown timeout. A restarted agent no longer
- * knows the timeout of a container that was deleted before, and kills it. Not thread-safe.
+ * knows the timeout of a container that was deleted before, so it kills that container. Not thread-safe.
  */
 final class GracefulRemoval {
 

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Shuts instances down before their worker does, in reverse boot order and each with its own timeout. Otherwise systemd
  * would end their processes, which is a power cut for a virtual machine. The reconcilers keep running, and report the
- * instances as stopped: after the node has announced its shutdown, they start nothing again.
+ * instances as stopped. They restart no instance once the node has announced its shutdown.
  *
  * @param engines returns the engine of an instance
  */

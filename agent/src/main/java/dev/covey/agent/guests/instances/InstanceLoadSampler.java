@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How busy this worker's instances are. The keeper's thread says what to watch, the gauge's own steps measure it, and
- * any thread may read the result without waiting for the kernel.
+ * Measures how busy this worker's instances are. The reconcilers say which instances to sample, and the sampler's own
+ * steps take the measurements. Any thread may read the result without waiting for the kernel.
  */
 public final class InstanceLoadSampler implements StepLoop.Step {
     private static final Duration APART = Duration.ofSeconds(5);

@@ -12,8 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * What a worker must remember of its instances across its own restart, and the locks that keep the reconcilers and
- * migrations apart. Thread-safe; a change is on disk when the call returns.
+ * Stores what a worker must remember about its instances across a restart. It also holds the locks that prevent a
+ * reconciler and a migration from working on an instance at the same time. Thread-safe; a change is on disk when the
+ * call returns.
  */
 public final class InstanceMarks {
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The requests that users make of instances: logs, commands, restarts, snapshots and image pulls.
+ * Handles users' requests about instances: logs, commands, restarts, snapshots and image pulls.
  *
  * @param operations returns the operations of the engine that has an instance, by its id
  * @param scratch holds images on their way to a master

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the end of each deleted container's log for a day. It keeps all of them, because only the masters know which
- * ones failed their health checks. Thread-safe; its step deletes expired logs.
+ * Keeps the end of each deleted container's log for a day. It keeps the logs of all containers, because only the
+ * masters know which containers failed their health checks. Thread-safe; its step deletes expired logs.
  */
 public final class LogArchive implements StepLoop.Step {
     /** How many lines of a log are kept at most. */

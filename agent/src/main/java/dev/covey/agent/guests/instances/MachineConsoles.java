@@ -32,7 +32,10 @@ public final class MachineConsoles implements NodeTask {
     private static final int CHUNK_BYTES = 32 << 10;
     private static final Duration TICK = Duration.ofMillis(250);
 
-    /** A serial port has no end of file, so a viewer without more input leaves after a silence. */
+    /**
+     * A serial port has no end of file, so a viewer without more input is disconnected once the port has been idle for
+     * a while.
+     */
     private static final int QUIET_TICKS = 8;
 
     private final Connector machines;

@@ -2,7 +2,9 @@ package dev.covey.agent.guests.instances;
 
 import dev.covey.wire.v1.NetworkAttachmentItem;
 
-/** Keeps the address range of a private network from taking what this machine needs. Thread-safe. */
+/**
+ * Checks that the address range of a private network does not overlap addresses that this machine needs. Thread-safe.
+ */
 public interface RangeCheck {
 
     /** Admits every network. */

@@ -29,8 +29,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Receives the instances that migrate to this worker. It never starts one: the reconciler does, once the masters have
- * given the instance to this worker. Thread-safe.
+ * Receives the instances that migrate to this worker. It never starts an instance. The reconciler does that, once the
+ * masters have assigned the instance to this worker. Thread-safe.
  */
 public final class MigrationReceiver implements TransferServer.Handler {
 

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The source's side of one migration: its connections to the target, and its progress. One thread drives it. A timer
- * closes all connections when the target falls silent or the masters abort, so that neither this thread nor the guest's
- * writes wait for a dead peer.
+ * closes all connections when the target becomes unresponsive or the masters abort the migration, so that neither this
+ * thread nor the guest's writes wait for a dead peer.
  */
 public final class OutgoingMigration implements AutoCloseable {
 

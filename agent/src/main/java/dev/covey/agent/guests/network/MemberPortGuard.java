@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets only load balancers connect to the ports of elastic clusters' members, whether or not the firewall is on. It
- * filters the first packet of a connection, so no change cuts an open one. Not thread-safe; a step may wait for DNS.
+ * filters the first packet of a connection, so a change of the rules never breaks an open connection. Not thread-safe;
+ * a step may wait for DNS.
  */
 public final class MemberPortGuard implements StepLoop.Step {
 

@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps private networks from cutting this worker off. It sets up no network that overlaps the machine's subnets, its
- * gateways, its name servers or the masters' addresses. If the overlap comes later, as when the machine is renumbered,
- * running instances stay for as long as a master answers. Otherwise the network is undone until the overlap ends.
- * Thread-safe.
+ * Prevents private networks from cutting this worker off the network. The guard refuses to set up a private network
+ * that overlaps the machine's subnets, its gateways, its name servers or the masters' addresses. An overlap can also
+ * arise later, for example when the machine is renumbered. Running instances then stay for as long as a master answers.
+ * If no master answers, the private network is torn down until the overlap ends. Thread-safe.
  */
 public final class NetworkGuard {
 

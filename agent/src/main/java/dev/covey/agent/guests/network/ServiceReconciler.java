@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /**
  * Forwards the connections of this worker's instances from the virtual addresses of elastic clusters to their members.
- * The kernel tracks each connection, so a change of members affects only new ones. Not thread-safe.
+ * The kernel tracks each connection, so a change of members affects only new connections. Not thread-safe.
  */
 public final class ServiceReconciler implements StepLoop.Step {
 

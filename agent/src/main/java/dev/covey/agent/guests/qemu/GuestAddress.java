@@ -9,7 +9,7 @@ import dev.covey.wire.v1.NetworkAttachmentItem;
 import java.nio.ByteBuffer;
 
 /**
- * The IPv4 address of a virtual machine's first network card, which is the same on every worker.
+ * The IPv4 address of a virtual machine's first network interface, which is the same on every worker.
  *
  * @param network id of its private network; empty for none
  * @param range the addresses that it reaches without NAT, in CIDR notation
@@ -43,7 +43,7 @@ record GuestAddress(String network, String address, String gateway, String range
                 UNROUTED_RANGE);
     }
 
-    /** Returns the card's MTU, which in a private network leaves room for the overhead of the tunnels. */
+    /** Returns the network interface's MTU, which in a private network leaves room for the overhead of the tunnels. */
     int mtu() {
         return network.isEmpty() ? 1500 : 1420;
     }

@@ -25,9 +25,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Connects one virtual machine on its worker. The first card is routed: its tap device has the same MAC address and
- * answers for the same gateway on every worker, so a migrated guest notices nothing. A dnsmasq of its own serves DHCP
- * and DNS. Other cards join the worker's bridges.
+ * Connects one virtual machine to the network on its worker. The machine's first network interface is routed. Its tap
+ * device has the same MAC address and the same gateway address on every worker, so a guest notices no change after a
+ * migration. A dnsmasq process for this machine serves DHCP and DNS. Additional network interfaces join the worker's
+ * bridges.
  */
 final class GuestNetwork {
 
@@ -60,18 +61,18 @@ final class GuestNetwork {
         this.proxyArp = host.state().keeper();
     }
 
-    /** Returns the name of a card's tap device. */
+    /** Returns the name of a network interface's tap device. */
     String tap(String bridge) {
         return BridgeNames.name(host.node(), instance + "/" + bridge);
     }
 
-    /** Returns a card's locally administered MAC address, which follows from the instance's id. */
+    /** Returns a network interface's locally administered MAC address, which follows from the instance's id. */
     String mac(String bridge) {
         return "02:"
                 + HexFormat.ofDelimiter(":").formatHex(Sha256Digests.sha256(Json.utf8(instance + "/" + bridge)), 0, 5);
     }
 
-    /** Creates the tap device of a card for a user. */
+    /** Creates the tap device of a network interface, owned by a user. */
     synchronized void connect(VirtualHardware.NetworkCard card, GuestAddress address, int user) throws IOException {
         String name = tap(card.bridge());
         if (!card.bridge().isEmpty()
@@ -242,7 +243,7 @@ final class GuestNetwork {
         return ours ? ProcessHandle.of(Long.parseLong(pid)) : Optional.empty();
     }
 
-    /** Deletes the tap device of one card. */
+    /** Deletes the tap device of one network interface. */
     synchronized void delete(String device) throws IOException {
         Optional.ofNullable(cards.remove(device)).ifPresent(ResourceKeeper::release);
         TapDevice.delete(programs, device);

@@ -264,7 +264,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
         return after;
     }
 
-    /** Returns whether the device and its back end are gone. The guest must let a PCI card go. */
+    /** Returns whether the device and its back end are gone. The guest must release a PCI device. */
     private boolean unplug(String device, String deleteBackEnd, String idField, String backEnd) throws IOException {
         monitor.tryRun("device_del", "id", device);
         if (present().contains(device)) {

@@ -52,7 +52,7 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
         }
         engine.recoverIfNeeded(machine, instance);
         try (QmpSession monitor = machine.monitor()) {
-            new MachineDevices(machine, monitor).plug(machine.hardware(), instance); // a guest can eject a card
+            new MachineDevices(machine, monitor).plug(machine.hardware(), instance); // a guest can eject a NIC
         }
         VirtualHardware hardware = machine.hardware();
         if (!hardware.dimms().isEmpty() && engine.requireInstallation().missesWritesToModules()) {

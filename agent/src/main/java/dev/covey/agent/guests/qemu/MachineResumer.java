@@ -10,8 +10,8 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The program with which a {@link FreezeGuard} resumes a virtual machine: it ends a migration that has not been handed
- * over, continues the processors, and thaws the guest's file systems.
+ * The program with which a {@link FreezeGuard} resumes a virtual machine: it cancels a migration that has not been
+ * handed over, resumes the virtual CPUs, and thaws the guest's file systems.
  */
 public final class MachineResumer {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

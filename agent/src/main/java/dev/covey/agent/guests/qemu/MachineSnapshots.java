@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes snapshots of the disks of running virtual machines. The guest agent freezes the file systems; without one, a
- * snapshot is what a power failure at that moment would have left.
+ * Takes snapshots of the disks of running virtual machines. The guest agent freezes the file systems. Without a guest
+ * agent, a snapshot contains what a power failure at that moment would have left.
  *
  * <p>In a pool without instant snapshots, QEMU mirrors the disk into the snapshot's file and stops doing so at the
- * snapshot's moment. Unlike its backup job, a mirror keeps the file sparse, and a full pool fails the mirror instead of
- * the guest's writes.
+ * snapshot's moment. Unlike QEMU's backup job, a mirror keeps the file sparse, and a full pool fails the mirror instead
+ * of the guest's writes.
  */
 public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
 

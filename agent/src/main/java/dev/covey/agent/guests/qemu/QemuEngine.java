@@ -294,7 +294,7 @@ public final class QemuEngine implements InstanceEngine {
 
     private static void resume(QmpSession monitor) throws IOException {
         monitor.run("cont");
-        // Switches learn on which port the guest's bridged cards are now.
+        // Switches learn on which port the guest's bridged interfaces are now.
         monitor.run("announce-self", "initial", 10, "max", 500, "rounds", 5, "step", 100);
     }
 

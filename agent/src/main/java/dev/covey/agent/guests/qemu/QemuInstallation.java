@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The QEMU of this worker, and what it can do here.
+ * Describes the QEMU that is installed on this worker, and its capabilities.
  *
  * @param version such as {@code 7.2}
  * @param accelerator {@code kvm} where it works, else {@code tcg}, which emulates the processor
@@ -103,7 +103,7 @@ record QemuInstallation(Path program, String version, String accelerator, String
                 Sha256Digests.hex(Json.bytes(features)));
     }
 
-    /** The i440FX chipset takes hot-plugged cards without slots that were set aside for them. */
+    /** The i440FX chipset accepts hot-plugged devices without slots that were reserved for them. */
     String machineType() {
         return "pc-i440fx-" + version;
     }
@@ -146,7 +146,7 @@ record QemuInstallation(Path program, String version, String accelerator, String
                         (boot.maxMemoryBytes() >> 20 << 10) + extraKibibytes);
     }
 
-    /** Returns QEMU's arguments for a paused machine without disks and network cards. */
+    /** Returns QEMU's arguments for a paused machine without disks and network interfaces. */
     static List<String> arguments(String instance, VirtualHardware.BootSettings boot, boolean incoming) {
         List<String> words = new ArrayList<>();
         Consumer<String> add = option -> words.addAll(List.of(option.split(" ")));

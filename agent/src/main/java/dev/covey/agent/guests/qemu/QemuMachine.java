@@ -161,7 +161,7 @@ final class QemuMachine {
         hardware = Optional.of(now);
     }
 
-    /** Starts a paused process that has no disks and no network cards yet. */
+    /** Starts a paused process that has no disks and no network interfaces yet. */
     void launch(QemuInstallation qemu, VirtualHardware wanted, boolean incoming, boolean singleton) throws IOException {
         create();
         save(wanted);

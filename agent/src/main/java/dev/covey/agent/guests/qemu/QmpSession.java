@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A connection that speaks the QEMU Machine Protocol, to QEMU or to a guest agent. What comes back is untrusted and
+ * A connection that speaks the QEMU Machine Protocol, to QEMU or to a guest agent. Responses are untrusted, so they are
  * bounded. For one thread.
  */
 final class QmpSession implements AutoCloseable {

@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The worker's end of a virtual machine's network card. QEMU holds it open, so it cannot be created again. */
+/**
+ * The worker's end of a virtual machine's network interface. QEMU holds the tap device open, so the device cannot be
+ * created again.
+ */
 sealed interface TapDevice extends HostResource {
     /** Returns the interface. */
     NetworkDevice device();
@@ -62,7 +65,7 @@ sealed interface TapDevice extends HostResource {
     }
 
     /**
-     * A card on one of the worker's bridges.
+     * A virtual machine's network interface on one of the worker's bridges.
      *
      * @param mac the interface's own address
      */
@@ -88,7 +91,7 @@ sealed interface TapDevice extends HostResource {
     }
 
     /**
-     * The first card, which has the same gateway with the same MAC address on every worker.
+     * The first network interface, which has the same gateway with the same MAC address on every worker.
      *
      * @param guestMac the address of the guest's end
      */

@@ -82,9 +82,9 @@ record VirtualHardware(
     }
 
     /**
-     * A network card.
+     * A network interface.
      *
-     * @param bridge the worker's bridge that it is in; empty for the routed first card
+     * @param bridge the worker's bridge that it is in; empty for the routed first interface
      */
     record NetworkCard(String bridge, int slot) {
 
@@ -186,7 +186,7 @@ record VirtualHardware(
         return new VirtualHardware(boot, cpus, dimms, others, cards, iso);
     }
 
-    /** Returns a copy that has a card in a bridge. */
+    /** Returns a copy that has a network interface in a bridge. */
     VirtualHardware withCard(String bridge) {
         if (cards.stream().anyMatch(card -> card.bridge().equals(bridge))) {
             return this;

@@ -1,6 +1,6 @@
 /**
- * Runs virtual machines as QEMU processes, driven over QMP (decision 36). Each has its own user and sees no file of the
- * worker: the agent passes it the descriptors of its disks.
+ * Runs virtual machines as QEMU processes, driven over QMP (decision 36). Each process runs as its own user and cannot
+ * see the worker's files. The agent passes it open file descriptors for its disks.
  */
 @NullMarked
 package dev.covey.agent.guests.qemu;

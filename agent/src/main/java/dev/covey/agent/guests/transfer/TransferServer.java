@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts connections from other workers while any are expected. One thread steps it. */
+/** Accepts connections from other workers while a transfer is expected. One thread steps it. */
 public final class TransferServer implements StepLoop.Step, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransferServer.class);
@@ -51,7 +51,7 @@ public final class TransferServer implements StepLoop.Step, AutoCloseable {
     private final StatusReporter report;
     private final TaskRunner tasks;
 
-    /** Sockets that have not proved who they are, oldest first. Strangers displace only these. */
+    /** Sockets that have not proved who they are, oldest first. Unauthenticated clients displace only these sockets. */
     private final Deque<Socket> handshakes = new ConcurrentLinkedDeque<>();
 
     private @Nullable ServerSocket listener;

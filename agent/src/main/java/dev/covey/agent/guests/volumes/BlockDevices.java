@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** What the backends whose disks are block devices have in common. */
+/** Shared code for the volume backends whose disks are block devices. */
 final class BlockDevices {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -24,7 +24,7 @@ final class BlockDevices {
         return "covey.%.12s.".formatted(Sha256Digests.hex(node));
     }
 
-    /** Waits up to 30 seconds until udev has made the link to a device, and returns the link. */
+    /** Waits up to 30 seconds until udev has made the symlink to a device, and returns the symlink. */
     static Path await(Path device) throws IOException {
         if (!eventually(() -> Files.exists(device))) {
             throw new IOException("The device %s has not appeared. Check that udev is running.".formatted(device));
@@ -32,7 +32,7 @@ final class BlockDevices {
         return device;
     }
 
-    /** Waits until udev has removed a link, which would otherwise lead to the next new device. */
+    /** Waits until udev has removed a symlink, which would otherwise lead to the next new device. */
     static void awaitRemoval(Path device) throws IOException {
         if (!eventually(() -> !Files.isSymbolicLink(device))) {
             throw new IOException("The link %s has outlived its device. Check that udev is running.".formatted(device));

@@ -16,7 +16,7 @@ import java.util.Arrays;
  *
  * <p>For each window of blocks the receiver sends their SHA-256 hashes, and the sender answers with the blocks that
  * differ. At the end the sender sends a checksum over the hashes of all its blocks, and the receiver compares it with
- * one over what it now has.
+ * the checksum of its own updated disk.
  */
 public final class BlockSync {
 

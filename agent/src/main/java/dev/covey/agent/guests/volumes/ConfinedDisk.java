@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A copy of a guest's disk, for programs that parse it without privileges or a network. The user nobody cannot enter
- * the data directory, so the disk appears in a private /tmp. Thread-safe.
+ * A copy of a guest's disk, for programs that parse it without privileges or a network. The user {@code nobody} cannot
+ * enter the data directory, so the disk appears in a private /tmp. Thread-safe.
  *
  * @param file where the agent finds the disk
  */

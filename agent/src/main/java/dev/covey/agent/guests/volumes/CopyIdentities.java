@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides what a worker records about each copy of a volume: which volume it is, and how new it is. A cluster that was
- * restored from a backup reads these records to find the newest copy, so an older assignment never overwrites them.
+ * restored from a backup reads these records to find the newest copy, so an older assignment must never overwrite a
+ * record.
  */
 public final class CopyIdentities {
 

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Erases the {@link IdentityFiles}, and all that was deleted before, from the ext2, ext3 and ext4 file systems of a raw
- * disk. Nothing is mounted, and no name from the guest goes into a command: debugfs clears inodes by number, and e2fsck
- * frees what they leave behind. Blocks.
+ * Erases the {@link IdentityFiles} from the ext2, ext3 and ext4 file systems of a raw disk. It also erases the remains
+ * of files that were deleted earlier. Nothing is mounted, and no file name from the guest goes into a command. Instead,
+ * debugfs clears inodes by number, and e2fsck frees what they leave behind. Blocks.
  */
 record IdentityEraser(ConfinedDisk disk, HostPrograms programs) {
 
@@ -141,7 +141,7 @@ record IdentityEraser(ConfinedDisk disk, HostPrograms programs) {
         }
     }
 
-    /** Runs a confined program, and passes on each line that it prints. */
+    /** Runs a confined program, and hands each line that it prints to the caller. */
     private void run(int highestCode, List<String> input, Consumer<String> output, String... words) throws IOException {
         Path program = programs.find(words[0])
                 .orElseThrow(() -> new IOException(

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 /**
  * Compares a disk that a guest is writing to with its mirror on another worker, by the SHA-256 hashes of its blocks.
  *
- * <p>A block may differ only because a write is on its way, so it stays unverified and is compared again. Once the
- * guest is paused and the mirror is complete, none may differ. Not thread-safe.
+ * <p>A block can differ merely because a write is still in flight. Such a block stays unverified and is compared again
+ * later. Once the guest is paused and the mirror is complete, no block may differ. Not thread-safe.
  */
 public final class MirrorCheck {
 

@@ -24,7 +24,7 @@ public interface VolumeBackend {
      */
     void inspect(boolean create) throws IOException;
 
-    /** Returns whether a copy exists, and makes its {@link #path} usable. Throws if the pool is away. */
+    /** Returns whether a copy exists, and makes its {@link #path} usable. Throws if the pool is unavailable. */
     boolean exists(String copy) throws IOException;
 
     /** Returns how full the pool is, from 0 to 100. Volumes are sparse, so it can fill before they do. */

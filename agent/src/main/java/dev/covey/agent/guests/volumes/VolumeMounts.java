@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
  * Mounts volumes for containers. A blank volume gets an XFS file system, which can grow and be frozen while it is
  * mounted. Thread-safe.
  *
- * <p>A volume is mounted on the worker only while a container starts. Afterwards the container's own mount is the last
- * one, so the kernel closes the volume when the container ends, even if the watchdog kills it while the agent is away.
+ * <p>A volume is mounted on the worker only while a container starts. Afterwards the container's own mount is the only
+ * one, so the kernel closes the volume when the container ends. This works even if the watchdog kills the container
+ * while the agent is down.
  */
 public final class VolumeMounts implements VolumeUser {
 

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The small files that a worker keeps about one copy of a volume, outside its pool. They make rollbacks and replica
- * updates atomic: an interrupted one is finished before the copy is used.
+ * updates atomic: an interrupted rollback or update is finished before the copy is used.
  *
  * @param directory belongs to this copy alone
  */

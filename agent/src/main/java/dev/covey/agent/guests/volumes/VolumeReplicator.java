@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots of volumes to their replicas on schedule, and receives those of other workers. It needs no master.
- * Thread-safe.
+ * Sends snapshots of volumes to their replicas on schedule, and receives snapshots from other workers. It needs no
+ * master. Thread-safe.
  */
 public final class VolumeReplicator {
 
@@ -156,7 +156,7 @@ public final class VolumeReplicator {
                         + Duration.ofSeconds(volume.getReplication().getIntervalSeconds())
                                 .toNanos());
         boolean accepted = false;
-        // Connecting first spares the guest a snapshot while the other worker is away.
+        // Connecting first spares the guest a snapshot while the other worker is offline.
         try (TransferChannel channel = client.open(
                         volume.getReplication().getTarget(),
                         TransferRequest.newBuilder()

@@ -26,8 +26,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * This worker's volumes in all pools: where they are, whether they are ready, and their snapshots. Thread-safe. Whoever
- * opens a closed volume, or changes it without opening it, holds its lock.
+ * This worker's volumes in all pools: where they are, whether they are ready, and their snapshots. Thread-safe. A
+ * caller must hold a volume's lock to open a closed volume, or to change a volume without opening it.
  */
 public final class VolumeStore {
 

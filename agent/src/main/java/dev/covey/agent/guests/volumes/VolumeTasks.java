@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** The masters' requests about volumes and pools. */
+/** Handles the masters' requests about volumes and pools. */
 public record VolumeTasks(DesiredState desired, VolumeStore store, VolumeReplicator replicator) {
 
     /** Returns the tasks by the type of request. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * Keeps each copy as a sparse ZFS volume (zvol) below this node's child of a dataset, with ZFS's own snapshots. Unlike
- * LVM, ZFS does not wait for udev, so this class waits for each link to come or go.
+ * LVM, ZFS does not wait for udev, so this class waits for each device symlink to appear or disappear.
  */
 final class ZfsBackend implements VolumeBackend {
 
@@ -25,7 +25,7 @@ final class ZfsBackend implements VolumeBackend {
 
     /**
      * A user property that marks a zvol whose content is still being written. A temporary name would not do: renaming a
-     * zvol that udev has open can lose its link (openzfs/zfs issue 6729).
+     * zvol that udev has open can lose its symlink (openzfs/zfs issue 6729).
      */
     private static final String UNFINISHED = "dev.covey:unfinished";
 
@@ -203,7 +203,7 @@ final class ZfsBackend implements VolumeBackend {
         programs.output(command);
     }
 
-    /** Throws if the dataset is away, for example because its pool is not imported. */
+    /** Throws if the dataset is unavailable, for example because its pool is not imported. */
     private List<String> volumes() throws IOException {
         return children("volume", parent);
     }

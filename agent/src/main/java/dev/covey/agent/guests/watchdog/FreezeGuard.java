@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A separate process that thaws or resumes a guest if the agent cannot: at once when the agent dies, and after five
- * seconds when it is stopped or hangs. The agent thaws the guest itself and then closes the guard. For one thread.
+ * A separate process that thaws or resumes a guest if the agent cannot. The guard acts at once when the agent dies, and
+ * after five seconds when the agent is stopped or hangs. Normally the agent thaws the guest itself and then closes the
+ * guard. For one thread.
  */
 public final class FreezeGuard implements Closeable {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(5);

@@ -1,7 +1,7 @@
 /**
  * Ensures that a singleton instance stops when its worker loses contact with the masters. Each heartbeat renews a
- * lease, counted from when it was sent on a clock that also runs during suspend. A watchdog process stops the instance
- * on expiry, even if the agent hangs or dies.
+ * lease. The lease counts from the moment the heartbeat was sent, on a clock that also runs during suspend. A watchdog
+ * process stops the instance on expiry, even if the agent hangs or dies.
  */
 @NullMarked
 package dev.covey.agent.guests.watchdog;

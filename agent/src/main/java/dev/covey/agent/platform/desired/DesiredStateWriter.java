@@ -15,7 +15,10 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Saves each change of the desired state to disk, and then lets its follower apply the change. One thread steps it. */
+/**
+ * Saves each change of the desired state to disk, and then lets its follower, a reconciler, apply the change. One
+ * thread steps it.
+ */
 public final class DesiredStateWriter implements StepLoop.Step {
     /** A reconciler that needs each change, because the items are too many to compare in every step. */
     public interface Follower extends StepLoop.Step {
@@ -79,8 +82,9 @@ public final class DesiredStateWriter implements StepLoop.Step {
     }
 
     /**
-     * Credentials that were deleted leave the disk with a rewrite. Its cost grows with the state, so it waits five
-     * seconds and one millisecond for each item: the users are cut first, and further deletions share it.
+     * Deleted credentials leave the disk only when the log is rewritten. The cost of a rewrite grows with the state, so
+     * the rewrite waits five seconds plus one millisecond for each item. The users are thus disconnected first, and
+     * further deletions share the same rewrite.
      */
     private void rewriteWhenDue(long now) throws IOException {
         if (outdatedSince.isEmpty()) {

@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Writes the nftables rules that tell the internet from private networks and the cluster's nodes, for VPN users and for
- * guests. They end in the chains {@code pass} and {@code refuse}, which the caller's table defines.
+ * Writes the nftables rules that distinguish internet destinations from private networks and the cluster's nodes. The
+ * rules are used for VPN users and for guests. They end in the chains {@code pass} and {@code refuse}, which the
+ * caller's table defines.
  */
 public final class DestinationRules {
     private DestinationRules() {}

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that this process did not run: a step that comes late measures the pause. It reports a pause for ten minutes.
- * Only one that is twice as long replaces it earlier, so a busy machine causes few events. One thread steps it; any
- * thread may read it.
+ * Detects periods in which this process did not run. A step that runs late reveals such a pause and its length. The
+ * detector reports a pause for ten minutes. During that time only a pause that is twice as long replaces the report, so
+ * that a busy machine causes few events. One thread steps it; any thread may read it.
  */
 final class PauseDetector implements StepLoop.Step {
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * The kernel's counters of the time that this process was kept waiting. Missing ones are zero.
+ * The kernel's counters of the time that this process was kept waiting. A counter that the kernel lacks is zero.
  *
  * @param throttledPeriods scheduler periods in which a CPU limit of its control groups held it back
  * @param cpuMicros time in which some task of the machine waited for a processor (PSI)

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /**
  * Notices that this process gets too little processor time, and names the cause. A busy machine alone raises no alert:
  * the process must be throttled, lose time to the hypervisor, or wake up late again and again. One thread steps it
- * every {@link PauseDetector#INTERVAL}; any may read it.
+ * every {@link PauseDetector#INTERVAL}; any thread may read it.
  */
 final class StarvationDetector {
 

@@ -1,8 +1,8 @@
 package dev.covey.agent.platform.host;
 
 /**
- * The user and group ids that a worker has for those in its containers. They end the range that systemd reserves for
- * containers, just below the ids of Covey's daemons.
+ * The range of the worker's user and group ids to which the ids inside containers are mapped. It lies at the end of the
+ * range that systemd reserves for containers, just below the ids of Covey's daemons.
  */
 public final class ContainerIds {
     /** The worker's id for a container's root. */

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * The program that replaces a mount with one that shows its files' owners as {@link ContainerIds}; see
- * mount_setattr(2). mount(8) can do that only since util-linux 2.39, and runc since 1.2. It is a process of its own, so
- * that it can run in another mount namespace than the agent. Needs Linux 5.12.
+ * mount_setattr(2). mount(8) can do that only since util-linux 2.39, and runc since 1.2. The program runs as a separate
+ * process, so that it can use a different mount namespace from the agent. Needs Linux 5.12.
  */
 public final class IdMappedMount {
     // These numbers are the same on all architectures.

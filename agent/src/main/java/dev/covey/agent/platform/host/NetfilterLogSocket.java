@@ -51,7 +51,7 @@ public final class NetfilterLogSocket implements AutoCloseable {
         }
     }
 
-    /** Passes on the log prefix and the first bytes of waiting packets. Does not block. */
+    /** Delivers the log prefix and the first bytes of waiting packets. Does not block. */
     public void drain(BiConsumer<String, ByteBuffer> consumer) throws IOException {
         for (int i = 0; i < MAX_DATAGRAMS; i++) {
             ByteBuffer datagram = socket.poll().orElse(null);

@@ -6,8 +6,8 @@ import java.nio.ByteOrder;
 import java.util.OptionalInt;
 
 /**
- * Reads the number that the kernel raises with every change of any nftables rule, which is far cheaper than running
- * {@code nft}; see {@code linux/netfilter/nf_tables.h}. Needs root.
+ * Reads the generation number that the kernel increments whenever any nftables rule changes. Reading it is far cheaper
+ * than running {@code nft}; see {@code linux/netfilter/nf_tables.h}. Needs root.
  */
 public final class NftablesGeneration {
 

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Learns from the kernel's log which containers and virtual machines were killed for memory. Their control groups are
- * gone by the time anybody looks, and Podman 4 does not report such kills. Thread-safe.
+ * Learns from the kernel's log which containers and virtual machines were killed because they ran out of memory. Their
+ * control groups are gone by the time the agent could read them, and Podman 4 does not report such kills. Thread-safe.
  */
 public final class OomKillLog {
     private static final Logger LOG = LoggerFactory.getLogger(OomKillLog.class);

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs a command as an administrator would. The node's own systemd unit cannot write to /etc and /usr, has mounts that
- * no other process sees, and ends its children with itself. So under systemd the command gets a unit of its own. Needs
- * root. Blocks; thread-safe.
+ * Runs a command as an administrator would. The node's own systemd unit is confined: it cannot write to /etc and /usr,
+ * its mounts are invisible to other processes, and its child processes end when it stops. Under systemd the command
+ * therefore runs in a unit of its own. Needs root. Blocks; thread-safe.
  */
 public final class UnconfinedCommand {
     private static final List<String> OWN_UNIT = List.of(

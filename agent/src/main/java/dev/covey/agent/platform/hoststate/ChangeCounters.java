@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalInt;
 
-/** Numbers that show, without starting a program, that a part of the machine may have changed. Thread-safe. */
+/**
+ * Provides counters that change when a part of the machine's state may have changed. Reading a counter starts no
+ * program. Thread-safe.
+ */
 public final class ChangeCounters {
     private static final Duration PERIOD = Duration.ofSeconds(5);
 

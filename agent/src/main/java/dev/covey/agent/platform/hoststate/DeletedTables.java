@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * The tables that this agent has deleted since its start, which must stay deleted. Restoring a saved rule set would
- * bring back a firewall that was turned off, or the ports of a deleted virtual machine. Thread-safe.
+ * Tracks the nftables tables that this agent has deleted since it started, so that they stay deleted. Otherwise,
+ * restoring a saved rule set would bring back a firewall that was turned off, or the ports of a deleted virtual
+ * machine. Thread-safe.
  */
 final class DeletedTables implements HostResource {
     private static final int MAX_TABLES = 1000;

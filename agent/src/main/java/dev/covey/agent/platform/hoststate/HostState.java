@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Compares every resource of this agent with the machine, every two seconds, and collects the outcome as alerts. It
- * does nothing while there is no resource. Closing it ends the repairs and leaves the machine as it is. Thread-safe.
+ * does nothing while there is no resource. Closing it stops the repairs and leaves the machine as it is. Thread-safe.
  */
 public final class HostState implements AutoCloseable {
     static final Duration INTERVAL = Duration.ofSeconds(2);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A network interface of this machine, as /sys shows it (sysfs-class-net in the kernel's documentation).
  *
- * @param index tells it from a later interface with the same name
+ * @param index distinguishes this interface from a later one with the same name
  */
 public record NetworkDevice(String name, int index) {
     private static final Path DEVICES = Path.of("/sys/class/net");

@@ -22,7 +22,7 @@ public final class ResourceKeeper {
 
     private static final Duration MAX_PAUSE = Duration.ofSeconds(8);
 
-    /** The masters cut a longer text, whose end is the remedy. */
+    /** The masters truncate a longer text, which would lose the remedy at its end. */
     private static final int MAX_PROBLEM_LENGTH = 300;
 
     private final HostState host;

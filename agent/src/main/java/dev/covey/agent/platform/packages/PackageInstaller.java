@@ -74,7 +74,10 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
         log.accept("The packages are installed.");
     }
 
-    /** A package that this distribution lacks fails the whole command, and must not keep the others away. */
+    /**
+     * A package that this distribution lacks fails the whole command, and must not prevent the installation of the
+     * other packages.
+     */
     private static void installAll(String command, List<String> groups) throws IOException {
         try {
             run(INSTALL_TIMEOUT, command + String.join(" ", groups));

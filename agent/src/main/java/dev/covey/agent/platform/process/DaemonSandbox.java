@@ -83,7 +83,7 @@ final class DaemonSandbox {
             @Override
             public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) throws IOException {
                 visitFile(path, attributes);
-                // A running daemon could replace what is in there with links.
+                // A running daemon could replace what is in there with symlinks.
                 return path.equals(run) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }
 

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 
 /**
  * The response to one request from a master. The master waits 18 seconds for the first message of an interactive
- * request, so a long task calls {@link #begun} first. The request of an operation survives a lost session: its caller
- * disconnects only by cancelling it. Thread-safe.
+ * request, so a long task calls {@link #begun} first. A request that belongs to an operation survives a lost session.
+ * The caller of such a request counts as disconnected only when it cancels the request. Thread-safe.
  */
 public final class NodeReplyStream implements TaskOutput {
     private final ReplyChannel master;

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The numbered replies of a resumable request. Results stay, so that the next master can read them again. Output and
- * progress stay until they are acknowledged, and a file until it is dropped. Not thread-safe.
+ * The numbered replies of a resumable request. Results are kept, so that the next active master can read them again.
+ * Output and progress are kept until they are acknowledged. A file is kept until it is dropped. Not thread-safe.
  */
 final class ReplyLog {
     private static final Logger LOG = LoggerFactory.getLogger(ReplyLog.class);

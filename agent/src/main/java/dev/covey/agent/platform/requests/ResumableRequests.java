@@ -15,8 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This worker's resumable requests, by key. It asks the active master about those that nobody is attached to, because
- * their operation may have been cancelled while the session was down. Thread-safe.
+ * This worker's resumable requests, by key. If no master is attached to a request, this class asks the active master
+ * whether the request is still needed, because its operation may have been cancelled while the session was down.
+ * Thread-safe.
  */
 final class ResumableRequests {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);

@@ -4,7 +4,8 @@ import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
 
 /**
- * The leases that a session renews with its heartbeats. Each default is the answer of a node without any. Thread-safe.
+ * The leases that a session renews with its heartbeats. The default methods describe a node that has no leases.
+ * Thread-safe.
  */
 public interface LeaseRenewal {
     /** For a node that needs no leases. */

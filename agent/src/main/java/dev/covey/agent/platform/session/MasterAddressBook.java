@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the addresses of the masters that an agent can dial. The list is signed by the cluster's CA, persisted, and
- * replaced only by a newer one. Not thread-safe.
+ * Keeps the addresses of the masters that an agent can connect to. The list is signed by the cluster's CA, persisted,
+ * and replaced only by a newer one. Not thread-safe.
  */
 public final class MasterAddressBook {
 
@@ -65,8 +65,8 @@ public final class MasterAddressBook {
     /**
      * Loads the list from storage.
      *
-     * @param own this node's local address if it is a master; dialled while there is no list, and instead of its public
-     *     addresses, which it may be unable to reach
+     * @param own this node's local address if it is a master. The agent connects to it while there is no list. The
+     *     agent also uses it instead of the node's public addresses, which it may be unable to reach
      */
     public MasterAddressBook(TextStorage storage, AgentCertificates certificates, Optional<LocalMaster> own) {
         this.storage = storage;
@@ -105,8 +105,8 @@ public final class MasterAddressBook {
     }
 
     /**
-     * Returns all addresses in dialling order, the active master's first. Shared addresses, such as a virtual IP, come
-     * last because they may reach any master.
+     * Returns all addresses in the order in which to try them, the active master's first. Shared addresses, such as a
+     * virtual IP, come last because they may reach any master.
      *
      * @param avoided a master to try after the others, even if listed as active; empty for none
      */

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an agent connected to the active master. It dials the masters in turn, runs a session, and reconnects when the
- * session ends. One thread steps it; messages may arrive on any.
+ * Keeps an agent connected to the active master. It tries to connect to the masters in turn, runs a session, and
+ * reconnects when the session ends. One thread steps it; messages may arrive on any thread.
  */
 public final class MasterConnector implements StepLoop.Step {
 
@@ -75,7 +75,7 @@ public final class MasterConnector implements StepLoop.Step {
      * The connection state, for display.
      *
      * @param live whether a master accepts this node's heartbeats
-     * @param master the master dialled last
+     * @param master the master that the agent last tried to connect to
      * @param why the reason that the last session ended; empty while connected
      */
     public record ConnectionStatus(boolean live, String master, String why) {}
@@ -89,7 +89,7 @@ public final class MasterConnector implements StepLoop.Step {
 
     private record InboxEntry(long connection, Optional<FromMaster> message, String why) {}
 
-    /** Creates a connector. It dials on its first step. */
+    /** Creates a connector. It connects on its first step. */
     public MasterConnector(
             MasterDialer dialer,
             MasterAddressBook book,
@@ -274,7 +274,7 @@ public final class MasterConnector implements StepLoop.Step {
         handler = null;
         connection++;
         status = new ConnectionStatus(false, status.master(), why);
-        // Dialling a dead machine takes a full timeout, so try the others first.
+        // Connecting to a dead machine takes a full timeout, so try the others first.
         avoided = status.master();
         LOG.info("no session with master {}: {}", status.master(), why);
         return steady;

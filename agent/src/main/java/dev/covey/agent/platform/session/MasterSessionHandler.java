@@ -121,7 +121,10 @@ public final class MasterSessionHandler {
 
     private boolean live;
 
-    /** When the master last spoke or was dialled, moved forward by this agent's own pauses. */
+    /**
+     * When the agent last heard from the master or started to connect to it. The agent's own pauses move this time
+     * forward.
+     */
     private long lastHeard;
 
     private long stepDue;

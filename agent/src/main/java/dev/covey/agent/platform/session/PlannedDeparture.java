@@ -105,7 +105,7 @@ public final class PlannedDeparture {
         return true;
     }
 
-    /** Only a singleton is worth waiting for a master that is away. */
+    /** Only a singleton is worth waiting for a master that is offline. */
     private boolean isWorthWaitingFor(String what, DeparturePhase phase, long now) {
         boolean inTouch = connected.getAsBoolean();
         lastConnected = inTouch ? now : lastConnected;

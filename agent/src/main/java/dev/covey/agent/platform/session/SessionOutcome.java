@@ -10,7 +10,7 @@ sealed interface SessionOutcome {
     /** Close the session and try the next address. */
     record Close(String why) implements SessionOutcome {}
 
-    /** Close the session and dial the active master of the updated list. */
+    /** Close the session and connect to the active master of the updated list. */
     record Redirect(String why) implements SessionOutcome {}
 
     /** The node was removed from the cluster; never reconnect. */

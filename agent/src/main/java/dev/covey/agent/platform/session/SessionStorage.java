@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Does the session's disk writes on a thread of its own, so that a node whose disk has stalled keeps sending heartbeats
- * and can say what is wrong. One thread steps it; any may call the rest.
+ * and can report the problem. One thread steps it; any thread may call the other methods.
  */
 public final class SessionStorage implements StepLoop.Step, UsageOutbox, MasterAddressBook.TextStorage {
 

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides how long an agent waits for a master. It starts short, so that a dead master is left quickly, and grows with
- * the delays that it sees, because a new session costs a slow machine more than waiting does. The bounds follow the
- * cluster's node timeout. Not thread-safe.
+ * Decides how long an agent waits for a master. The timeout starts short, so that the agent leaves a dead master
+ * quickly. It grows with the observed delays, because on a slow machine a new session costs more than waiting does. Its
+ * bounds depend on the cluster's node timeout. Not thread-safe.
  */
 final class SessionTimeouts {
 
@@ -46,8 +46,8 @@ final class SessionTimeouts {
     /**
      * Returns the time for connecting and registering; it doubles each time a master misses it.
      *
-     * @param hurry whether leases are running out and another master could renew them. The master that has just fallen
-     *     silent has probably lost power, and a busy machine must not spend the leases on waiting for it.
+     * @param hurry whether leases are running out and another master could renew them. The master that has just become
+     *     unresponsive has probably lost power, and a busy machine must not spend the leases on waiting for it.
      */
     Duration welcome(String master, boolean hurry, long now) {
         Duration usual = delays.between(min(), max(), now);
@@ -57,7 +57,7 @@ final class SessionTimeouts {
         return shorter(usual.multipliedBy(1L << missedWelcomes.getOrDefault(master, 0)), limit);
     }
 
-    /** Returns how long the master of an open session may be silent. */
+    /** Returns how long the master of an open session may be unresponsive. */
     Duration silence(boolean runsSingletons, long now) {
         Duration usual = delays.between(min(), max(), now);
         return runsSingletons ? shorter(usual, MAX_WITH_SINGLETONS) : usual;
@@ -81,7 +81,7 @@ final class SessionTimeouts {
         missedWelcomes.merge(master, 1, (missed, _) -> Math.min(missed + 1, MAX_DOUBLINGS));
     }
 
-    /** Notes that the agent has left a master that was silent. */
+    /** Notes that the agent has left a master that was unresponsive. */
     void abandoned(String master, Duration silence) {
         abandoned = master;
         abandonedAfter = silence;

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the ports of other programs and the machine's own networks, so that the masters give neither away. A socket
- * is classified once, when it is first seen. It is Covey's if this process holds it, or if its port was assigned to
- * this node at some time since the last look. {@link #noteAssigned} is thread-safe.
+ * Reports the ports that other programs use and the machine's own networks, so that the masters do not allocate them. A
+ * socket is classified once, when it is first seen. A socket counts as Covey's if this process holds it, or if its port
+ * was assigned to this node at any time since the previous scan. {@link #noteAssigned} is thread-safe.
  */
 public final class HostUsageMonitor implements StepLoop.Step {
 
@@ -117,7 +117,7 @@ public final class HostUsageMonitor implements StepLoop.Step {
         return INTERVAL;
     }
 
-    /** Nothing of Covey's is reached at a loopback or link-local address, so a listener there is in nobody's way. */
+    /** Nothing of Covey's is reached at a loopback or link-local address, so a listener there causes no conflict. */
     private static Map<Long, InetSocketAddress> listeners() {
         try {
             Map<Long, InetSocketAddress> all = new SocketDiag().listeners();

@@ -1,4 +1,4 @@
-/** Tells the masters which ports and addresses others use on this machine. */
+/** Tells the masters which ports and addresses other programs use on this machine. */
 @NullMarked
 package dev.covey.agent.platform.usage;
 

@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Decides from which addresses a user with an address limit may connect to this worker: the first ones, less those that
- * the active master refuses because of other workers. Does no I/O; thread-safe.
+ * Decides from which addresses a user with an address limit may connect to this worker. The addresses that arrived
+ * first are admitted, up to the limit. The active master can refuse some of them because the user is also connected to
+ * other workers. Does no I/O; thread-safe.
  */
 public final class AddressLimiter {
     private static final String INBOUND = "inbound/";

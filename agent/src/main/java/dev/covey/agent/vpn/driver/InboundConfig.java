@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param serverNames sorted; the masquerade host if none are given
  * @param certificate the chain in PEM; empty without TLS
  * @param placement where it listens, given the other inbounds on its port
- * @param importedUrls the server names on its port that belong to the node's old subscription links
+ * @param importedUrls the server names on its port that belong to the imported subscription URLs that the node serves
  */
 public record InboundConfig(
         String id,

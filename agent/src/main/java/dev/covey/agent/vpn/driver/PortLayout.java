@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Arranges the inbounds that share a port (decision 64). The server name selects a group, whose first listener ends TLS
- * or Reality and passes on what is not its own protocol.
+ * Arranges the inbounds that share a port (decision 64). The TLS server name selects a group of inbounds. The group's
+ * first listener terminates TLS or Reality, and forwards connections of other protocols to the inner listeners.
  *
- * <p>Inner listeners have the same port at a loopback address that follows from a hash. The core binds with
- * SO_REUSEPORT and the kernel prefers the specific address, so there is no port to allocate or remember.
+ * <p>An inner listener uses the same port number, at a loopback address that is derived from a hash. The core binds
+ * with SO_REUSEPORT and the kernel prefers the more specific address, so no port has to be allocated or remembered.
  *
- * @param groups the first also gets connections with an unknown or late server name
+ * @param groups the first group also gets connections with an unknown or late server name
  */
 public record PortLayout(int port, List<Group> groups) {
 
@@ -111,8 +111,8 @@ public record PortLayout(int port, List<Group> groups) {
     }
 
     private static List<Group> groups(Map<List<String>, List<InboundConfig>> byNames) {
-        // Reality already passes strangers to a relay that reads their server name. Other ways need a splitter for old
-        // links.
+        // Reality already forwards unauthenticated clients to a relay that reads their server name. Other protocols and
+        // transports need a splitter for imported subscription URLs.
         InboundConfig first = byNames.values().iterator().next().getFirst();
         boolean alone = byNames.size() == 1
                 && (first.importedUrls().isEmpty()

@@ -47,7 +47,7 @@ record EgressRuleset(
             }
             """;
 
-    // A user needs only the site's first answer. A stranger needs to reply to it, and cannot.
+    // A user needs only the site's first answer. An unauthenticated client needs to reply to that answer, and cannot.
     private static final String HANDSHAKE_RULES = """
             tcp flags syn update @unchecked_$ip { $ip daddr . tcp sport }
             tcp flags syn delete @answered_$ip { $ip daddr . tcp sport }

@@ -18,8 +18,9 @@ import org.slf4j.LoggerFactory;
  * <p>A class is the TTL (hop limit) that the core sets on the socket; the filter resets it to 64. A firewall mark would
  * be the usual way, but setting one needs {@code CAP_NET_RAW}.
  *
- * <p>Each inbound with an allow list, blocked ports or blocked torrents has its own class. It keeps the class until it
- * is deleted, also across restarts of the agent, because open sockets carry it. For one thread at a time.
+ * <p>Each inbound with an allow list, blocked ports or blocked torrents has its own class. An inbound keeps its class
+ * until the inbound is deleted, even across restarts of the agent, because open sockets still carry the class. For one
+ * thread at a time.
  */
 public final class TrafficClasses {
     /** Connections to a masquerade site whose server name the core could not check. */

@@ -20,7 +20,7 @@ final class ConnectionLogSearch {
 
     private static final int MAX_MATCHES = 200;
 
-    /** A smaller difference between the clocks is the request's time under way. */
+    /** A smaller difference between the clocks may be just the request's transit time. */
     private static final int MIN_SKEW_SECONDS = 10;
 
     private static final Pattern DESTINATION =

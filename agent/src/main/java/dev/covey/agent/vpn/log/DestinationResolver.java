@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Finds the names behind an address. A complaint gives an address, but many apps send names, and the core does not
- * report what it resolves them to.
+ * Finds which host names resolve to an IP address. An abuse complaint gives an address, but many apps connect by name,
+ * and the core does not report the addresses to which it resolves names.
  */
 public final class DestinationResolver {
 

@@ -13,8 +13,9 @@ import java.util.Map;
  * The in-memory state of the {@link UsageJournal}, with one transition for each kind of record. Does no I/O; not
  * thread-safe.
  *
- * <p>Batches carry the id of the core that ran when they were sealed. Nothing is sealed for a new core until the old
- * one's batches are committed, so masters see one core at a time. Unsealed traffic carries over to the new core.
+ * <p>Batches carry the id of the core that ran when they were sealed. Nothing is sealed for a new core until the
+ * previous core's batches are committed, so masters see one core at a time. Unsealed traffic carries over to the new
+ * core.
  */
 final class UsageJournalState {
 

@@ -56,7 +56,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
     /** A core delays handshakes by five seconds until it has examined a new masquerade site. */
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
-    /** A silent site stalls the probe, so its check cannot wait for the probe to fail. */
+    /** An unresponsive site stalls the probe, so its check cannot wait for the probe to fail. */
     private static final Duration SITE_CHECK_AFTER = Duration.ofSeconds(2);
 
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
@@ -146,7 +146,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         return hasRoute(target) ? ProbeOutcome.FAILED : ProbeOutcome.NOT_PROBED;
     }
 
-    /** Without TLS, an inbound says nothing to a stranger. */
+    /** Without TLS, an inbound sends nothing to an unauthenticated client. */
     private static boolean acceptsConnections(InboundEndpoint to) {
         try (SocketChannel channel =
                 SocketChannel.open(new InetSocketAddress(InetAddress.getByName(to.host()), to.port()))) {

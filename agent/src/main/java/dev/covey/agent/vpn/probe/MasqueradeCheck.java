@@ -19,8 +19,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 
 /**
- * Checks that a site accepts a ClientHello that offers only TLS 1.3. Only the type of the answer is read, so the agent,
- * which may run as root, parses nothing that the site sends.
+ * Checks that a site accepts a ClientHello that offers only TLS 1.3. The check reads only the type of the response. The
+ * agent may run as root, so it parses nothing else that the site sends.
  */
 final class MasqueradeCheck {
 
@@ -46,7 +46,10 @@ final class MasqueradeCheck {
         }
     }
 
-    /** Checks an inbound and its site at once: the core passes a stranger's ClientHello on to the site. Blocks too. */
+    /**
+     * Checks an inbound and its site at once: the core forwards an unauthenticated client's ClientHello to the site.
+     * Blocks too.
+     */
     static boolean answersThrough(String host, int port, String site, IdGenerator ids) {
         int size = ShortClientHello.RANDOM_BYTES;
         return answers(host, port, "", ShortClientHello.record(site, ids.secret(size), ids.secret(size)));

@@ -9,7 +9,9 @@ import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The probing client's configuration: one Unix socket for each target, tunnelled to it. */
+/**
+ * The probing client's configuration: for each target, one Unix socket whose connections are tunnelled to that target.
+ */
 final class ProbeClientConfig {
 
     private ProbeClientConfig() {}

@@ -7,7 +7,8 @@ import java.util.HexFormat;
 
 /**
  * Builds a TLS 1.3 ClientHello without a key share. A server answers it with a HelloRetryRequest of about 100 bytes
- * (RFC 8446, 4.2.8) and computes nothing, where a handshake takes several kilobytes. The JDK cannot send one.
+ * (RFC 8446, 4.2.8) and does no cryptographic work, whereas a full handshake takes several kilobytes. The JDK cannot
+ * send such a ClientHello.
  */
 final class ShortClientHello {
 

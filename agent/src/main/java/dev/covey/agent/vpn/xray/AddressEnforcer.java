@@ -9,7 +9,10 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the limiter informed of which connections are active, and closes those that it refuses. */
+/**
+ * Enforces users' address limits. It tells the address limiter which connections are active, and closes the connections
+ * that the limiter refuses.
+ */
 final class AddressEnforcer {
     private static final Logger LOG = LoggerFactory.getLogger(AddressEnforcer.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);

@@ -25,7 +25,7 @@ final class BaseConfig {
     /** Outbound that answers HTTP 403 itself, for reachability probes. */
     static final String PROBE = "probe";
 
-    /** Like {@link #DIRECT}, for another outbound that dials through it and has its own idle time-out. */
+    /** Like {@link #DIRECT}, for another outbound that connects through it and has its own idle time-out. */
     static final String DIALER = "dialer";
 
     /** Outbound of the class {@link TrafficClasses#HANDSHAKE_ONLY}. */

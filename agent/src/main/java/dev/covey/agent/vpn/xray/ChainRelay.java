@@ -11,7 +11,7 @@ import java.util.Set;
  * A loopback SOCKS listener in the core, between the users of a chain and its second hop.
  *
  * <p>Xray splices a Vision outbound into a Vision inbound even with {@code XRAY_BUF_SPLICE=off} (see {@code XtlsRead}),
- * and then counts the bytes only when the connection ends, too late for data limits. It never splices what a SOCKS
+ * and then counts the bytes only when the connection ends, too late for data limits. Xray never splices what a SOCKS
  * outbound reads. The relay's password is the hop's credential. {@code toString} omits it.
  */
 record ChainRelay(int port, NextHopItem hop) {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Translates JSON settings into the protobuf messages of the core's API. The core's own program does it, so its checks
- * apply and its messages need no copy here. It uses only pipes, so keys stay off the disk and a full disk does not
- * matter.
+ * Translates JSON settings into the protobuf messages of the core's API. The core's own program does the translation,
+ * so the core's validation applies and Covey needs no copy of the message definitions. The translation uses only pipes,
+ * so keys stay off the disk and a full disk does not matter.
  */
 final class ConfigCompiler {
 

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts credentials to the core's users and back. An account of another protocol would end the core, so the way is
- * always taken from the tag of the listener that gets the account.
+ * Converts credentials to the core's users and back. An account of the wrong protocol would crash the core, so the
+ * protocol and transport are always taken from the tag of the listener that gets the account.
  */
 record CoreAccounts(ProtocolStack stack) {
 

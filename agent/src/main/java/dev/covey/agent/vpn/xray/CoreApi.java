@@ -63,7 +63,7 @@ final class CoreApi implements AutoCloseable {
                 .overrideAuthority("core")
                 // gRPC sets it on every channel, but a local socket does not have it.
                 .withOption(ChannelOption.SO_KEEPALIVE, null)
-                // A fixed window saves the ping with which gRPC measures the link after each answer.
+                // A fixed window saves the ping with which gRPC measures the connection after each answer.
                 .flowControlWindow(1 << 20)
                 .usePlaintext()
                 .maxInboundMessageSize(MAX_BYTES)

@@ -12,8 +12,9 @@ import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One way out of the core. Its tag is a hash of its settings, so inbounds share equal outbounds, and a restarted agent
- * recognises them. Removing one leaves its connections open. {@code toString} omits the settings.
+ * An outbound of the VPN core, through which traffic leaves the core. Its tag is a hash of its settings, so inbounds
+ * share equal outbounds, and a restarted agent recognises them. Removing an outbound leaves its connections open.
+ * {@code toString} omits the settings.
  */
 record CoreOutbound(String protocol, Object settings, Object stream) {
 

@@ -63,7 +63,7 @@ final class CoreRouter {
     }
 
     private String target(CoreApi api, InboundConfig inbound) throws DriverException {
-        // A server on this machine leads nowhere else, so strangers may ask it for any name.
+        // A server on this machine leads nowhere else, so unauthenticated clients may ask it for any name.
         if (inbound.localSite().isPresent()) {
             return LocalSite.HOST + ":" + inbound.localSite().get().port();
         }

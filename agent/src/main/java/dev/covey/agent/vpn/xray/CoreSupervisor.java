@@ -25,7 +25,7 @@ final class CoreSupervisor {
     /** On a starved machine a start takes half a minute, and beginning again only prolongs it. */
     private static final Duration READY_WITHIN = Duration.ofMinutes(1);
 
-    /** Longer, because giving up cuts every user, and the slow side may be this starting agent. */
+    /** Longer, because giving up disconnects every user, and the slow side may be this starting agent. */
     private static final Duration ADOPTED_WITHIN = Duration.ofMinutes(1);
 
     private static final Duration POLL = Duration.ofMillis(20);

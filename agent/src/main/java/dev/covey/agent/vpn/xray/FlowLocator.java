@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the kernel's connection for one that the core reports. For XHTTP, gRPC and listeners behind a front, the core
- * knows the client's address but not the one that the client connected to. Thread-safe.
+ * Finds the kernel's connection that corresponds to a connection that the core reports. For XHTTP, gRPC and listeners
+ * behind another listener, the core knows the client's address but not the local address that the client connected to.
+ * Thread-safe.
  */
 final class FlowLocator {
 

@@ -21,12 +21,12 @@ final class ListenerConfig {
     /** "::" takes IPv4 too, but cannot be bound where IPv6 is switched off. */
     static final String ANY_ADDRESS = Files.exists(Path.of("/proc/net/if_inet6")) ? "::" : "0.0.0.0";
 
-    /** A stranger's connection is fast enough for one page, then too slow to be a useful relay. */
+    /** An unauthenticated client's connection is fast enough for one page, then too slow to be a useful relay. */
     private static final Map<String, Integer> FALLBACK_LIMIT = Map.of("afterBytes", 128 << 10, "bytesPerSec", 32 << 10);
 
     /**
      * The core believes X-Forwarded-For unless it is told to require another header, and a client that chose its own
-     * address could not be cut. No request can have a header of this name.
+     * address could not be disconnected. No request can have a header of this name.
      */
     private static final List<String> NEVER_TRUSTED = List.of("never:trusted");
 
@@ -57,7 +57,7 @@ final class ListenerConfig {
         return listener;
     }
 
-    /** Returns a listener without a tag that makes the inbound's handshake and passes everything on. */
+    /** Returns a listener without a tag that makes the inbound's handshake and forwards all connections. */
     static Map<String, Object> front(InboundConfig inbound, String target) {
         return listener(inbound, ProtocolStack.DEFAULT, target);
     }

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A loopback listener in the core between Reality and a masquerade site. Reality forwards whatever a stranger sends;
- * the relay lets routing check the TLS server name first.
+ * A loopback listener in the core between Reality and a masquerade site. Reality forwards whatever an unauthenticated
+ * client sends; the relay lets routing check the TLS server name first.
  */
 record MasqueradeRelay(int port, HostPort site) {
     private static final String LOOPBACK = "127.0.0.1";

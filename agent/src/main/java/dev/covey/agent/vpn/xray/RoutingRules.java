@@ -113,7 +113,7 @@ final class RoutingRules {
                 .toList();
     }
 
-    /** Refuses what could not be cut or billed later. */
+    /** Refuses traffic that could not be disconnected or billed later. */
     private void blockUntraceable(Source source) {
         ProtocolStack stack = source.inbound().stack();
         if (stack.transport() == ProtocolStack.Transport.GRPC) {
@@ -147,7 +147,7 @@ final class RoutingRules {
         }
 
         add(Map.of("inboundTag", tag, "protocol", tls), BaseConfig.BLOCK);
-        // The core waits only 200 ms for the name, which a user on a lossy link can exceed.
+        // The core waits only 200 ms for the name, which a user on a lossy network can exceed.
         add(Map.of("inboundTag", tag), BaseConfig.HANDSHAKE_ONLY);
     }
 
@@ -233,7 +233,7 @@ final class RoutingRules {
         return outbound.tag();
     }
 
-    /** The core reports users' connections, so that the driver can cut them later. */
+    /** The core reports users' connections, so that the driver can close them later. */
     private void addFor(Source source, Map<String, Object> match, String outbound) {
         add(match, outbound);
         rules.getLast().put("inboundTag", source.tags());

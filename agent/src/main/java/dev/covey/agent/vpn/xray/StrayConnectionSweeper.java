@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes a removed user's untracked connections, such as those from before an agent restart. It attributes a connection
- * without a known owner to the user if nobody else is online from its address. Connections from shared addresses are
- * left open.
+ * Closes a removed user's untracked connections, such as those from before an agent restart. A connection without a
+ * known owner is attributed to the removed user if no other user is online from the same address. Connections from
+ * shared addresses are left open.
  */
 final class StrayConnectionSweeper {
 

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cuts the UDP sessions of Shadowsocks. They outlive their user's removal and share one socket, so the kernel drops
- * their packets until the core has forgotten them. Thread-safe.
+ * Disconnects the UDP sessions of Shadowsocks users. Such a session outlives the removal of its user, and all sessions
+ * share one socket. This class therefore makes the kernel drop a session's packets until the core has forgotten the
+ * session. Thread-safe.
  */
 final class UdpSessions {
 
@@ -29,7 +30,7 @@ final class UdpSessions {
 
     private static final int MAX_SESSIONS = 20_000;
 
-    /** The core ends a session after at most three silent minutes. */
+    /** The core ends a session after at most three idle minutes. */
     private static final Duration DROP_FOR = Duration.ofMinutes(4);
 
     private static final String TABLE = """
@@ -56,7 +57,7 @@ final class UdpSessions {
     private final Clock clock;
     private final LinkedHashMap<Session, UserConnections.Owner> open = new LinkedHashMap<>();
 
-    /** When each was cut, in monotonic nanoseconds. */
+    /** When each session was disconnected, in monotonic nanoseconds. */
     private final Map<Session, Long> dropped = new HashMap<>();
 
     private final Set<Long> suspects = new HashSet<>();
@@ -77,7 +78,7 @@ final class UdpSessions {
         }
     }
 
-    /** Cuts the known sessions of these users; returns false if the kernel cannot. */
+    /** Disconnects the known sessions of these users; returns false if the kernel cannot. */
     synchronized boolean cut(String inbound, Collection<Long> users) {
         Set<Long> numbers = Set.copyOf(users);
         Map<Session, Long> found = new HashMap<>();

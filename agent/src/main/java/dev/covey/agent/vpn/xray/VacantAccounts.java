@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Accounts of Shadowsocks 2022 that belong to nobody. The core remembers a user's position in its list during the
- * handshake, and fills the gap of a removed user with the last one. A client that stalls its handshake could thereby be
- * billed as somebody else, or end the core with a position that no longer exists. So a vacant account takes the place
- * of each removed user, and nobody moves.
+ * Placeholder accounts of Shadowsocks 2022 that belong to no user. During a handshake, the core remembers the user's
+ * position in its list of users. When a user is removed, the core moves the last user into the gap. A client that
+ * stalls its handshake could therefore be billed as another user, or crash the core with a position that no longer
+ * exists. To prevent this, a vacant account takes the place of each removed user, so that no user changes position.
  */
 record VacantAccounts(IdGenerator ids) {
 

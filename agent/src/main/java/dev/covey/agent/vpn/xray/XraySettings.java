@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * What the Xray driver must know of its machine.
+ * The machine-specific settings of the Xray driver.
  *
  * @param binary the {@code xray} program
  * @param home the driver's private directory; created if missing

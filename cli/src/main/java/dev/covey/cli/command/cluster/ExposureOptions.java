@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code covey cluster update} that say what the cluster shows to whom. */
+/** The options of {@code covey cluster update} that control what the cluster exposes, and to whom. */
 public final class ExposureOptions {
 
     @Option(

@@ -9,7 +9,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The {@code covey node readdress} command. A node's own program extends it for use offline. */
+/**
+ * The {@code covey node readdress} command. The node module extends this command, so that it also works without a
+ * quorum.
+ */
 @Command(
         name = "readdress",
         description = {

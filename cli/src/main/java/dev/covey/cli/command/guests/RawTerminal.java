@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts the terminal into raw mode, so that every key goes to a remote program. By {@code stty}, which every machine
- * has: it asks the terminal nothing, so that what is typed ahead is not lost.
+ * Puts the terminal into raw mode, so that every key goes to a remote program. It uses {@code stty}, which every
+ * machine has. That program sends no queries to the terminal, so input that the user has typed ahead is not lost.
  */
 final class RawTerminal implements AutoCloseable {
 

@@ -22,7 +22,10 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the writes of {@code covey secret} add to their derived options: reading the value, and naming its users. */
+/**
+ * What the writes of {@code covey secret} add to their derived options: reading the value, and naming the consumers of
+ * the secret.
+ */
 public final class SecretWrites {
 
     private SecretWrites() {}

@@ -30,7 +30,7 @@ import org.xbill.DNS.Type;
  */
 record AuthoritativeResponder(String zone, ZoneRecords records, long serial) {
 
-    /** Short, because clients keep dialling a lost master for this long. */
+    /** Short, because clients keep connecting to a lost master for this long. */
     private static final int TTL_SECONDS = 10;
 
     private static final int LARGEST_OVER_UDP = 512;

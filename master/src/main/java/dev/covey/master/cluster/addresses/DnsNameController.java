@@ -28,9 +28,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the cluster's DNS name pointed at the ready masters. All of them, not the active one: each serves everything,
- * and clients that know several need not wait for a record to time out when one is lost. The names of services are
- * below it, and lead to the workers that serve them. Its keys are those of the rows of names.
+ * Keeps the cluster's DNS name pointed at the ready masters.
+ *
+ * <p>The name resolves to all ready masters, not only to the active master, because every master serves all requests.
+ * When a master is lost, a client that knows several addresses need not wait for the DNS record to expire.
+ *
+ * <p>The names of services are subdomains of the cluster's name, and resolve to the workers that serve them. The
+ * controller's keys are the keys of the rows that record the published names.
  */
 public final class DnsNameController implements Controller {
 
@@ -157,7 +161,9 @@ public final class DnsNameController implements Controller {
         return status.takesTraffic();
     }
 
-    /** Returns the node's public IP address, or else its link's. Host names cannot be published. */
+    /**
+     * Returns the node's public IP address, or else the address of its network link. Host names cannot be published.
+     */
     private static Optional<String> address(NodeSpec node) {
         return Stream.of(node.publicAddress(), node.address())
                 .filter(host -> host.contains(":") || host.matches("[0-9]+(\\.[0-9]+){3}"))

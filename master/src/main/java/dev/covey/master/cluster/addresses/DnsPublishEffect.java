@@ -6,10 +6,10 @@ import java.util.List;
 /**
  * Sets the addresses of a DNS name, or deletes the name if there are none.
  *
- * @param row that stands for it
- * @param addresses literal ones, IPv4 and IPv6
- * @param epoch of the reign that wants it
- * @param number of the update, higher than that of any before
+ * @param row the key of the row that tracks this update
+ * @param addresses IPv4 and IPv6 addresses, not host names
+ * @param epoch the epoch of the leader term that requests the update
+ * @param number the update's sequence number, which is higher than that of any earlier update
  */
 public record DnsPublishEffect(String row, String name, List<String> addresses, String epoch, long number)
         implements Effect {

@@ -31,7 +31,7 @@ import org.xbill.DNS.Update;
 /** Sends dynamic updates for one name to a DNS server over TCP. Blocks; for one thread. */
 final class DnsUpdateClient {
 
-    /** Short, because clients keep dialling a lost master for this long. */
+    /** Short, because clients keep connecting to a lost master for this long. */
     static final int TTL_SECONDS = 30;
 
     private static final Duration LONGEST = Duration.ofSeconds(5);

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param ip absent once the virtual IP is removed
  * @param node the node that may hold it
  * @param epoch the epoch of the last write
- * @param waits whether another node may have held it just before
+ * @param waits whether the node must wait first, because another node may have held the address just before
  * @param attempt number of failed attempts in this epoch
  * @param held whether the node has confirmed holding it
  * @param problem the last error; empty if none

@@ -6,8 +6,8 @@ import dev.covey.runtime.control.Effect;
 /**
  * Holds the virtual IP on this machine until the leader term ends or the address is removed.
  *
- * @param waits whether another machine may have held it just before this reign
- * @param attempt number of the attempt in this reign
+ * @param waits whether to wait first, because another machine may have held the address just before this leader term
+ * @param attempt the number of the attempt in this leader term
  */
 public record HoldVirtualIpEffect(VirtualIp ip, boolean waits, int attempt) implements Effect {
 

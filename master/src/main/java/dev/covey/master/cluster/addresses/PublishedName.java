@@ -8,14 +8,14 @@ import java.util.Optional;
 
 /**
  * The DNS records last published for the cluster (row {@code e/dns-name}) or an elastic cluster
- * ({@code e/dns-name/ID}). It is written before the server is told, and after.
+ * ({@code e/dns-name/ID}). The row is written both before and after an update is sent to the DNS server.
  *
- * @param name that was told of, and the server; another one begins again
- * @param addresses that it leads to; none once it is to be forgotten
- * @param epoch in which it was last written
- * @param number of the update; rises with each, also with one that failed
- * @param accepted whether the server has taken it
- * @param problem why it has not; empty if nothing is known to be wrong
+ * @param name the DNS name; if the name or the server changes, publishing starts again
+ * @param addresses the addresses that the name resolves to; empty if the name is to be deleted
+ * @param epoch the epoch in which the row was last written
+ * @param number the update's sequence number; it rises with every update, including failed ones
+ * @param accepted whether the DNS server has accepted the update
+ * @param problem why the DNS server has not accepted the update; empty if no error is known
  */
 @Copyable
 public record PublishedName(

@@ -6,7 +6,10 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Limits UDP responses to {@link #MOST} a second for each network, against reflection attacks. For one thread. */
+/**
+ * Limits UDP responses to {@link #MOST} a second for each client network, to mitigate reflection attacks. For one
+ * thread.
+ */
 final class ResponseRateLimiter {
 
     /** Responses per second per network (IPv4 /24, IPv6 /56). */

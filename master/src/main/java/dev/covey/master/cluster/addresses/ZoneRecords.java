@@ -90,7 +90,7 @@ record ZoneRecords(Resources resources, Optional<String> active, List<ServiceNam
         return node.status().filter(NodeStatus::takesTraffic).isPresent();
     }
 
-    /** Returns the node's public IP address, or else a link's. Host names cannot be served. */
+    /** Returns the node's public IP address, or else the address of a network link. Host names cannot be served. */
     private static Optional<String> address(NodeSpec node) {
         return Stream.concat(
                         Stream.of(node.publicAddress(), node.address()),

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the cluster's DNS zone, with one listener for each link so that replies come from the queried address.
+ * Serves the cluster's DNS zone. Each network link has its own listener, so that replies come from the queried address.
  * {@link #reconcile} is for one thread.
  */
 public final class ZoneServer implements AutoCloseable {

@@ -11,7 +11,10 @@ import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 
-/** Rules shared by the commands on administrators: keep one admin, and end their access. */
+/**
+ * Rules shared by the commands on administrators. They ensure that one administrator with the role admin remains, and
+ * they revoke an administrator's access.
+ */
 final class AdminRules {
 
     /** One administrator's sessions; a further login ends the oldest. */

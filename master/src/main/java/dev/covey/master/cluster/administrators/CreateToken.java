@@ -26,7 +26,7 @@ import java.util.Optional;
 /**
  * Creates an API token, whose text is shown once.
  *
- * @param owner id or name of an administrator; absent for the one behind the actor
+ * @param owner id or name of an administrator; if absent, the calling administrator or the owner of the calling token
  */
 public record CreateToken(
         String name, AccessRole role, TokenScope scope, Optional<String> owner, Optional<Instant> expiresAt)

@@ -4,8 +4,8 @@ import dev.covey.model.FieldChecks;
 import dev.covey.pki.Sha256Digests;
 
 /**
- * One browser's login at the provider. Its state, nonce and PKCE verifier derive from the random value of a cookie, so
- * masters store nothing, and any of them can finish it.
+ * One browser's attempt to log in at the OpenID provider. The state, nonce and PKCE verifier are derived from the
+ * random value of a cookie. Masters therefore store nothing, and any master can finish the login.
  *
  * @param redirectUri the console's page to which the provider sends the browser back
  */

@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Talks to an OpenID provider, with the authorization code flow. It is the only class that uses the Nimbus library, so
- * a cluster without a provider never loads that. Thread-safe; blocks.
+ * a cluster without a provider never loads the library. Thread-safe; blocks.
  */
 final class OidcClient {
 

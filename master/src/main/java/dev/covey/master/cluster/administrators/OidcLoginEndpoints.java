@@ -128,7 +128,7 @@ public final class OidcLoginEndpoints {
         return sessions.open(call, account, Optional.empty());
     }
 
-    /** Bounds the requests that strangers can make this master send to the provider. */
+    /** Bounds the requests that unauthenticated clients can make this master send to the provider. */
     private OidcClient.User authenticate(OidcAttempt attempt, String code, ClientNetwork network) {
         // It counts as failed until it succeeds, so that attempts at the same time do not all pass.
         synchronized (throttle) {

@@ -21,11 +21,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Opens a session for an authenticated administrator and deletes expired sessions, and their oldest if they have too
- * many.
+ * Opens a session for an authenticated administrator, and deletes expired sessions. If the administrator has too many
+ * sessions, it also deletes the oldest.
  *
- * @param admin whose password was checked, as it was then
- * @param totp their second factor, after the code of this login is used up
+ * @param admin the administrator, as stored when the password was checked
+ * @param totp the administrator's second factor, with the code of this login marked as used
  * @param id hex SHA-256 of the cookie's value
  */
 public record OpenSession(

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What an administrator's users amount to. It is read from an index, so that a quota is checked without decoding all
- * users: the row {@code x/owned/ADMIN/NUMBER} holds a user's data limit.
+ * The totals of the VPN users that an administrator owns. The totals are read from an index, so that checking a quota
+ * does not decode all users. The index row {@code x/owned/ADMIN/NUMBER} holds one user's data limit.
  *
  * @param users How many users they own.
  * @param dataBytes The sum of those users' data limits.

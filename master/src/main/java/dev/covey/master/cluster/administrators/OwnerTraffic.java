@@ -6,8 +6,9 @@ import dev.covey.runtime.store.StoreView;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The weighted bytes that users have ever used while an administrator owned them, in the row
- * {@code x/owner-traffic/ADMIN}. It is written together with the users' counters, and outlives the users.
+ * The total weighted traffic, in bytes, that VPN users have used while an administrator owned them. It is stored in the
+ * row {@code x/owner-traffic/ADMIN}. The row is written together with the users' counters, and remains when the users
+ * are deleted.
  */
 public final class OwnerTraffic {
 

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The current period of a reseller's data quota, in the row {@code x/owner-quota/ADMIN}. Traffic alone changes it only
- * when the level changes.
+ * The current period of a reseller's data quota, in the row {@code x/owner-quota/ADMIN}. New traffic changes the row
+ * only if the usage reaches another level.
  *
- * @param offsetBytes the {@link OwnerTraffic} at its start
+ * @param offsetBytes the {@link OwnerTraffic} at the start of the period
  * @param startedAt cluster time
  */
 public record QuotaPeriod(long offsetBytes, Instant startedAt, Level level) {

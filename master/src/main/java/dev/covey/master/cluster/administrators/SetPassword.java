@@ -15,8 +15,8 @@ import java.util.Optional;
  * Sets an administrator's password and closes their sessions.
  *
  * @param admin id or name
- * @param mustChange true if the password was chosen for, not by, the administrator; that also removes their second
- *     factor, their tokens and their join strings, which an intruder may have created
+ * @param mustChange true if somebody else chose the password. The command then also removes the administrator's second
+ *     factor, tokens and join strings, because an intruder may have created them.
  * @param keep id of a session to keep open
  */
 public record SetPassword(String admin, String passwordHash, boolean mustChange, Optional<String> keep)

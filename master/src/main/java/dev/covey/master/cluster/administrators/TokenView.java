@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * An API token as the API returns it.
  *
- * @param owner The name of the administrator with whom it ends; empty for none.
+ * @param owner The name of the administrator who owns the token; empty for none. The token is deleted with its owner.
  */
 public record TokenView(
         @JsonUnwrapped ResourceHeader header,

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** REST endpoints for the caller's second factor, and for requiring one of everybody. */
+/** REST endpoints that manage the caller's second factor, and that require a second factor of all administrators. */
 public record TotpEndpoints(CommandExecutor executor, LoginService logins, TotpCodes codes, IdGenerator ids) {
 
     private static final String TAG = "session";

@@ -24,14 +24,16 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * The contents and file format of a cluster backup. The file is the line {@code covey backup 4}, then, encrypted: who
- * wrote it (JSON), the masters' keys (PEM), both behind their length, the disk rows (not in version 3), and a snapshot
- * of the database. Prints without the keys.
+ * The contents and file format of a cluster backup. {@code toString} omits the keys.
  *
- * @param origin where it comes from
- * @param authorities that the cluster trusts
- * @param keys without which nothing sealed in the database can be read, and no node be let in
- * @param state of the database
+ * <p>The file starts with the line {@code covey backup 4}. The rest is encrypted. It begins with three parts, each
+ * preceded by its length: the origin (JSON), the trusted CAs (PEM) and the master keys (PEM). The disk rows follow,
+ * except in version 3. A snapshot of the database comes last.
+ *
+ * @param origin the cluster and the master that wrote the backup
+ * @param authorities the CAs that the cluster trusts
+ * @param keys the master keys, which are needed to read the sealed secrets in the database and to admit nodes
+ * @param state the snapshot of the database
  * @param diskRows the rest of the database, which need not fit into memory
  */
 public record BackupArchive(

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The change that deletes backups of the cluster: keeping fewer of them, once one has been saved. */
+/**
+ * Recognizes the change that deletes backups of the cluster: lowering the number of backups to keep, after a backup has
+ * been saved.
+ */
 public final class BackupDataLoss {
     /** The rules, for the API's command runner. */
     public static final List<DataLossRule> RULES =

@@ -17,8 +17,8 @@ import java.util.Optional;
 /**
  * The backup schedule and the results of recent backups.
  *
- * @param schedule where and when; empty if nobody has said
- * @param operations that saved it, or tried to, the newest first
+ * @param schedule the destination and times of backups; empty if none is configured
+ * @param operations the backup operations, including failed ones, newest first
  */
 public record BackupHistory(
         Optional<BackupSchedule> schedule, List<Resource<OperationSpec, OperationStatus>> operations) {

@@ -25,8 +25,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Writes a backup of the cluster. The file is made on this master's disk first, so that what lies in the place of the
- * backups is whole or not there. It holds every write that was answered before it began.
+ * Writes a backup of the cluster. The file is first written to this master's disk, so that the destination never holds
+ * a partial backup. The backup contains every write that was acknowledged before the backup began.
  */
 public final class BackupJob implements OperationJob {
 

@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the backups at a destination. Blocks for some seconds at most where that does not answer. */
+/** Lists the backups at a destination. If the destination does not respond, a call blocks for a few seconds at most. */
 public record BackupLister(BackupTargetResolver places, StoreSealer seals) {
 
     /** One backup file. */

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Stores backups in a local or mounted directory. Files are for their owner only. */
+/** Stores backups in a local or mounted directory. Only their owner can access the files. */
 public record DirectoryTarget(Path directory) implements BackupTarget {
 
     private static final int MOST = 10_000;

@@ -25,11 +25,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores backups under a prefix in an S3 bucket. An upload is one request, which the service takes whole or not at all,
- * and whose hash it checks.
+ * Stores backups under a prefix in an S3 bucket. Each upload is a single request. The service verifies its hash, and
+ * stores either the whole file or nothing.
  *
  * @param prefix empty, or ends with a slash
- * @param clock tells the time that requests are signed for
+ * @param clock supplies the time for request signatures
  */
 public record S3BucketTarget(S3Credentials access, String name, String prefix, InstantSource clock)
         implements BackupTarget {

@@ -3,7 +3,7 @@ package dev.covey.master.cluster.backups;
 import java.net.URI;
 
 /**
- * The endpoint and credentials for an S3 service. Prints without the secret.
+ * The endpoint and credentials for an S3 service. {@code toString} omits the secret.
  *
  * @param endpoint URL of the service, without a path
  */

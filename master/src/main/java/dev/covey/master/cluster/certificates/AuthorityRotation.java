@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Rotates the cluster CA. All nodes trust both before the first gets a certificate from the new one, and all have one
- * before the old one is given up. How far it has come is in the row of {@link ClusterTrust}, from which the next active
- * master goes on.
+ * Rotates the cluster CA. All nodes trust both CAs before any node gets a certificate from the new CA. All nodes have
+ * such a certificate before the old CA is retired. The progress is stored in the row of {@link ClusterTrust}, so the
+ * next active master can resume the rotation.
  */
 public final class AuthorityRotation implements OperationJob {
 

@@ -6,7 +6,8 @@ import dev.covey.runtime.store.StoreView;
 import java.util.List;
 
 /**
- * Warnings about one node's certificates, in the row {@code w/certificate/ID}, which exists only while there are any.
+ * Warnings about one node's certificates, in the row {@code w/certificate/ID}, which exists only while there are
+ * warnings.
  *
  * @param warnings one sentence or two each
  */

@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The CAs that the cluster trusts, in the row {@code a/authorities}. There is none until the authority is changed for
- * the first time: until then it is the one that the cluster was founded with.
+ * The CAs that the cluster trusts, in the row {@code a/authorities}. The row does not exist before the first CA
+ * rotation. Until then, the cluster trusts only the CA that it was created with.
  *
- * @param issuing the one that issues
- * @param successor the one that is to issue next, trusted already
- * @param leaving the one that issued before, trusted still
- * @param former certificates, base64 of DER, of those that are trusted no longer, the last one first: nodes that were
- *     away are recognised by them and their pinned keys
+ * @param issuing the CA that issues certificates
+ * @param successor the CA that will issue next, and is already trusted
+ * @param leaving the CA that issued before, and is still trusted
+ * @param former the certificates (base64 of DER) of CAs that are no longer trusted, newest first. Together with the
+ *     pinned keys, they identify nodes that were offline during a rotation.
  */
 public record ClusterTrust(Anchor issuing, Optional<Anchor> successor, Optional<Anchor> leaving, List<String> former) {
 

@@ -14,8 +14,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Replaces the key that encrypts the database's rows and seals its secrets (decision 58). All masters can decrypt with
- * the new key before one encrypts with it, and all encrypt with it before the old one is retired. After a failover it
- * starts again with another key.
+ * the new key before any master encrypts with it. All masters encrypt with the new key before the old key is retired.
+ * After a failover, the rotation starts again with another key.
  */
 public record DatabaseKeyRotation(RotationDependencies dependencies, Keys keys, RandomSource random)
         implements OperationJob {

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Rotates node keys and certificates without downtime. Each node generates its own key, and the old one stays valid
- * until it presents the new one, so the job can stop at any point.
+ * Rotates node keys and certificates without downtime. Each node generates its own key. The old key stays valid until
+ * the node presents the new key, so the job can stop at any point.
  */
 public final class KeyRotation implements OperationJob {
 

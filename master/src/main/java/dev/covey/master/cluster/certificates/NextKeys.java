@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers a node's next key before it is certified. A master's must be on the disks of all masters first: one that
- * comes back must recognise whoever leads by then. Safe from any thread; does not block.
+ * Registers a node's next key before a certificate is issued for that key. If the node is a master, the registration
+ * must first reach the disks of all masters, because a master that returns from an outage must recognise whichever
+ * master leads by then. Safe from any thread; does not block.
  */
 public final class NextKeys {
 

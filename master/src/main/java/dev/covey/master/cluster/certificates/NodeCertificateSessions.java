@@ -14,7 +14,10 @@ import dev.covey.wire.v1.Register;
 import java.time.Instant;
 import java.util.Set;
 
-/** Sends nodes the trusted CAs, renews their certificates and stores those they hold. For the dispatcher's thread. */
+/**
+ * Sends nodes the trusted CAs, renews their certificates and stores the certificates that they report. For the
+ * dispatcher's thread.
+ */
 public final class NodeCertificateSessions implements DispatchFeature {
     private final DispatchContext context;
     private final TrustBundleSender trusts;

@@ -15,8 +15,8 @@ import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The certificates that a node last reported, in the row {@code o/certificate/ID}. A removed node's row stays until
- * they expire, so that they can be listed as revoked.
+ * The certificates that a node last reported, in the row {@code o/certificate/ID}. A removed node's row stays until the
+ * certificates expire, so that they can be listed as revoked.
  *
  * @param name the node's name at the time
  * @param items the node's own certificate first

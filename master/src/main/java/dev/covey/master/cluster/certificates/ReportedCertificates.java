@@ -11,7 +11,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the certificates that a node reports. Everything in it is a stranger's. */
+/** Parses the certificates that a node reports. The whole report is untrusted input. */
 final class ReportedCertificates {
 
     /** The node certificate, two console certificates and the CAs. */

@@ -12,7 +12,7 @@ import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
- * Asks a node to rotate its key. It uses the current key until the new one is certified.
+ * Asks a node to rotate its key. The node uses its current key until the new key is certified.
  *
  * @param node id
  */

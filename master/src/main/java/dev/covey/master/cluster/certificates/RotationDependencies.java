@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /**
  * The dependencies of key and CA rotations.
  *
- * @param pause lets that much time pass
+ * @param pause sleeps for the given duration
  */
 public record RotationDependencies(
         CommandRunner commands, QuorumMembership quorum, Clock clock, Consumer<Duration> pause) {

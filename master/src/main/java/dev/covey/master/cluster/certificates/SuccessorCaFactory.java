@@ -10,8 +10,8 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 
 /**
- * Creates the next cluster CA for a rotation. Their keys are sealed for masters and go into the database: so all
- * masters have them at the same moment, and so has the next active one.
+ * Creates the next cluster CA for a rotation. The CA's private key is sealed for the masters and stored in the
+ * database. All masters therefore get the key together, including the next active master.
  *
  * @param issuing the authority that issues now
  * @param time cluster time

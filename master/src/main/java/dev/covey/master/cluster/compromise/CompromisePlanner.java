@@ -17,7 +17,10 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Plans the removal of a compromised node. The node is gone before any key is replaced, so it never gets a new one. */
+/**
+ * Plans the removal of a compromised node. The node is removed before any key is replaced, so it never receives a new
+ * key.
+ */
 public record CompromisePlanner(NodeWorkloads workloads) implements CompromiseResponse {
 
     @Override

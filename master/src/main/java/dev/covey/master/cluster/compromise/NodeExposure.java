@@ -13,7 +13,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a node knows, as far as the store shows it. */
+/** Determines from the store which secrets a node has had access to. */
 record NodeExposure(Resources resources, Resource<NodeSpec, NodeStatus> node, NodeWorkloads workloads) {
     /** Returns the resources for which Covey orders certificates with new keys. */
     List<Resource<?, ?>> renewable() {

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Sends the workers away once the cluster's deletion is committed, and the witnesses once it has ended. Masters find
- * the tombstone in their own replica, which a witness cannot read. For the dispatcher's thread.
+ * Tells workers and witnesses that the cluster is deleted, by refusing their sessions. Workers are told once the
+ * deletion is committed, and witnesses once it has finished. Masters need no message, because they find the tombstone
+ * in their own replica. A witness cannot read its replica. For the dispatcher's thread.
  */
 public record NodeDismissal(DispatchContext context) implements DispatchFeature {
 

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Decides by this master's own copy of the database which addresses may see its console and API. Thread-safe. */
+/**
+ * Decides which client addresses may reach this master's console and API. It reads this master's own copy of the
+ * database. Thread-safe.
+ */
 public final class ConsoleAccess {
 
     private final Supplier<Resources> local;
@@ -42,7 +45,10 @@ public final class ConsoleAccess {
         this.sources = sources;
     }
 
-    /** Returns whether the console is served only to listed networks, so that strangers must learn nothing. */
+    /**
+     * Returns whether the console is served only to listed networks, in which case unauthenticated clients must learn
+     * nothing.
+     */
     public static boolean isRestricted(Resources resources) {
         return !resources.exposure().consoleNetworks().isEmpty();
     }

@@ -16,12 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Stands in front of everything on a master's HTTPS port. It answers the products' public pages, such as subscriptions,
- * passes on the requests of those who may see the console, and gives everybody else a bare 404. Thread-safe.
+ * Filters every request on a master's HTTPS port. It serves the products' public pages, such as subscriptions. It
+ * forwards other requests to the API if the client may reach the console, and otherwise returns a bare 404.
+ * Thread-safe.
  *
  * @param local supplies this master's latest view
- * @param root recognizes root on this machine, who can always get in
- * @param api answers what has passed, and still checks the caller's credentials
+ * @param root recognizes root on this machine, who is always admitted
+ * @param api handles the admitted requests, and still checks the caller's credentials
  */
 public record ConsoleGate(
         ConsoleAccess access,

@@ -16,8 +16,8 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Encrypts file contents for the store, which witnesses hold too. Each content gets its own AES-GCM key, and only that
- * key is sealed: sealed text would take a third more of the heap. A row is the sealed key's length, the sealed key and
- * the ciphertext. Thread-safe.
+ * key is sealed. Sealing the content itself would take a third more heap. A row consists of the sealed key's length,
+ * the sealed key and the ciphertext. Thread-safe.
  */
 record ConfigContentCipher(StoreSealer seals, IdGenerator ids) {
     private static final int KEY_BYTES = 32;

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Bounds the heap that concurrent transfers of files take, and each client's share. Thread-safe. */
+/** Limits the heap that concurrent file transfers use, in total and for each client. Thread-safe. */
 final class ConfigTransferLimiter {
     private static final int MAX_PER_CLIENT = 2;
     private static final long WAIT_SECONDS = 2;

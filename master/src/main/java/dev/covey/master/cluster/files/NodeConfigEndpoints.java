@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Serves the {@link ConfigProtocol} to nodes. It trusts nothing but their certificates. */
+/** Serves the {@link ConfigProtocol} to nodes. It identifies a node only by its client certificate. */
 final class NodeConfigEndpoints {
     private static final String JSON = "application/json";
     private static final String JSON_LINES = "application/jsonl";

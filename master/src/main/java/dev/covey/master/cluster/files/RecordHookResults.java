@@ -14,7 +14,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
 
-/** Stores the results of a node's hooks, and drops those of removed nodes. */
+/** Stores the results of a node's hooks, and deletes the results of removed nodes. */
 record RecordHookResults(Resource<NodeSpec, NodeStatus> node, ConfigProtocol.Report report) implements Command {
     private static final int MAX_DROPPED = 100;
 

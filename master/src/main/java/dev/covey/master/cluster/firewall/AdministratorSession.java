@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * A connection through a node's firewall on which the caller depends.
  *
- * @param node id of the node that it leads to
+ * @param node id of the node at the other end of the connection
  * @param openedAt monotonic time
  */
 record AdministratorSession(String protocol, String node, FirewallEvaluator.Packet packet, long openedAt) {

@@ -91,7 +91,7 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
      * @param like an address of the family to ask about
      */
     public boolean closesHttpsPort(String node, InetAddress like) {
-        // Addresses for benchmarks (RFC 2544, RFC 5180), which stand for any stranger.
+        // Addresses for benchmarks (RFC 2544, RFC 5180), which stand for any outside client.
         InetAddress stranger = InetAddress.ofLiteral(like instanceof Inet4Address ? "198.18.0.1" : "2001:2::1");
         InetAddress server = inventory.addressesOf(node).stream()
                 .map(InetAddress::ofLiteral)

@@ -13,7 +13,7 @@ import dev.covey.model.cluster.LinkedClusterSpec;
 import dev.covey.model.cluster.RemoteCluster;
 import java.util.Optional;
 
-/** Archives a linked cluster that reports its own deletion, keeping the location of its final backup. */
+/** Archives a linked cluster that reports its own deletion. The entry keeps the location of its final backup. */
 record ArchiveDeletedCluster(String cluster, ClusterTombstone tombstone) implements Command {
 
     @Override

@@ -29,7 +29,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Links an existing cluster ({@code POST /v1/clusters} with {@code link}) after checking that it responds. */
+/**
+ * Adds an existing cluster as a linked cluster ({@code POST /v1/clusters} with {@code link}), after checking that it
+ * responds.
+ */
 public final class ClusterLinkHandler {
 
     private static final int MAX_ADDRESSES = 8;

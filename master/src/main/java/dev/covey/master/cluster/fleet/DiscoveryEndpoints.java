@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Tells clients where this cluster's masters are, so that they can follow them. Thread-safe. */
+/**
+ * Tells clients the addresses of this cluster's masters, so that clients still find the masters after a change.
+ * Thread-safe.
+ */
 public record DiscoveryEndpoints(
         CommandExecutor executor, RequestAuthenticator authenticator, Supplier<TrustBundle> authorities) {
 

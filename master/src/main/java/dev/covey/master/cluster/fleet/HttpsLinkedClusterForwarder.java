@@ -21,7 +21,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Forwards requests to linked clusters with the link's token, limited to the caller's local role. Thread-safe. */
+/**
+ * Forwards requests to a linked cluster, using the token stored for that cluster. Each request is limited to the role
+ * that the caller has in this cluster. Thread-safe.
+ */
 public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder {
 
     private static final int SEGMENTS_BEFORE = 5;
@@ -123,7 +126,7 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
                 .orElse(response);
     }
 
-    /** Wraps an unexpected response. Passing on a 401 would log the user out of this console. */
+    /** Wraps an unexpected response. Forwarding a 401 would log the user out of this console. */
     private static ProblemException unexpectedResponse(Resource<?, ?> cluster, int status) {
         String why = status == 401
                 ? "it no longer accepts the token. Create a new token there, then unlink"

@@ -27,9 +27,9 @@ import java.util.Optional;
  * Links an existing cluster and starts the operation that checks it. An archived cluster is linked again.
  *
  * @param operation the id that the operation will have
- * @param cluster the id that the other cluster says it has
- * @param name what it is called here
- * @param adminPassword its first password, to be shown once
+ * @param cluster the id that the other cluster reports
+ * @param name the other cluster's name in this console
+ * @param adminPassword the other cluster's initial admin password, to be shown once
  */
 public record LinkCluster(
         String operation,

@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * This master's view of a linked cluster's health.
  *
- * @param last absent until it has answered once
- * @param away absent while it answers
+ * @param last the last reported status; absent until the cluster has responded once
+ * @param away present only while the cluster is unreachable
  */
 public record LinkedClusterHealth(Optional<LinkedClusterSnapshot> last, Optional<Away> away) {
 

@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Polls the linked clusters; it runs on every master, because each serves the API. One cluster that is slow delays no
- * other.
+ * Polls the linked clusters. The poller runs on every master, because every master serves the API. A slow cluster does
+ * not delay the polls of other clusters.
  */
 public final class LinkedClusterPoller {
 

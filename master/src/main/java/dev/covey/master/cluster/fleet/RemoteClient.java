@@ -36,8 +36,8 @@ import javax.net.ssl.SSLHandshakeException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The HTTPS client for linked clusters. Nothing is sent before the server has shown a certificate of the cluster's own
- * authority; redirects are not followed. Blocks for a bounded time; safe from any thread.
+ * The HTTPS client for linked clusters. It sends nothing until the server has presented a certificate from the linked
+ * cluster's CA. It does not follow redirects. Blocks for a bounded time; safe from any thread.
  */
 public final class RemoteClient {
 
@@ -146,7 +146,7 @@ public final class RemoteClient {
 
     /**
      * Asks all known nodes at once where the masters are. They get only the token's hash, and their answers are only
-     * hints: a master must still show its certificate.
+     * hints: a master must still present its certificate.
      */
     List<HostPort> locate(RemoteClusterAccess access) {
         List<FutureTask<List<HostPort>>> answers = access.nodes().stream()

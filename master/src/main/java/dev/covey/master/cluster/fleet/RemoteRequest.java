@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param path encoded, with its query
  * @param headers besides the token
- * @param requestId under which a write is applied once, however often it is sent
+ * @param requestId the id that makes a write apply only once, however often it is sent
  */
 @SuppressWarnings("ArrayRecordComponent") // only sent
 public record RemoteRequest(String method, String path, Map<String, String> headers, byte[] body, String requestId) {

@@ -27,7 +27,7 @@ public record RemoteResponse(int status, Function<String, Optional<String>> head
     public sealed interface Content {
 
         /** A fully buffered body. */
-        @SuppressWarnings("ArrayRecordComponent") // only passed on
+        @SuppressWarnings("ArrayRecordComponent") // only forwarded
         record Buffered(byte[] bytes) implements Content {}
 
         /** An event stream, which the consumer must close. */

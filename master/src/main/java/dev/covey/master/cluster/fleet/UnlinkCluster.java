@@ -48,7 +48,7 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
         return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 
-    /** Returns a cluster's link settings; throws if it is not linked. */
+    /** Returns the connection settings of a linked cluster; throws if the cluster is not linked. */
     public static RemoteCluster linked(Resource<ClusterSpec, ClusterStatus> cluster) {
         return cluster.spec()
                 .remote()

@@ -16,13 +16,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Arbitrates between two agent processes that claim to be the same node. The second is a restart if the first goes
- * silent, and a cloned disk if it does not. The machine with the node's address wins; otherwise the first one does. Not
- * thread-safe.
+ * Arbitrates between two agent processes that claim to be the same node. If the first process stops responding, the
+ * second is a restart of the agent. If the first keeps responding, one of them runs from a cloned disk. The machine
+ * that has the node's address wins; otherwise the first process wins. Not thread-safe.
  */
 final class DuplicateDetector {
 
-    /** An agent ends its session by itself after a shorter silence than this. */
+    /** An agent ends its session by itself if it hears nothing from the master, and does so sooner than this. */
     private static final long SILENCE_NANOS = Duration.ofSeconds(3).toNanos();
 
     private static final int MAX_ADDRESSES = 64;
@@ -32,7 +32,7 @@ final class DuplicateDetector {
     private static final class Claimant {
         String bootId = "";
 
-        /** Whether the agent's machine has one of the node's link addresses. */
+        /** Whether the agent's machine has the address of one of the node's network links. */
         boolean hasNodeAddress;
 
         /** When other processes first registered as this node, by boot id. */

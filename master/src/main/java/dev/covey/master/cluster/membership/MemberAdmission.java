@@ -12,7 +12,10 @@ import dev.covey.wire.v1.Register;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Decides about agents that register: copies of a node, and nodes from before or after a recovery. For one thread. */
+/**
+ * Decides whether to admit an agent that registers. It detects clones of a node, and nodes from before or after a
+ * recovery. For one thread.
+ */
 public final class MemberAdmission implements NodeAdmission {
     private final DispatchContext context;
     private final DuplicateDetector duplicates;

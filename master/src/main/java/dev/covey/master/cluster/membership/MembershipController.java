@@ -56,7 +56,7 @@ public final class MembershipController implements Controller {
         this.quorum = quorum;
     }
 
-    /** Returns how long a node that is not slow may be silent. */
+    /** Returns how long a node that is not slow may be unresponsive. */
     public static Duration nodeTimeout(Resources resources) {
         return resources
                 .ownCluster()

@@ -51,7 +51,7 @@ public final class NodeAddressCheck {
         }
     }
 
-    /** Rejects a master that some node cannot dial, because one has only IPv4 and the other IPv6. */
+    /** Rejects a master that some node cannot connect to, because one has only IPv4 and the other IPv6. */
     public static void mustServeAllNodes(Resources resources, String name, NodeSpec master) {
         List<String> offered =
                 master.links().stream().flatMap(link -> link.hosts().stream()).toList();
@@ -80,7 +80,7 @@ public final class NodeAddressCheck {
                 .findFirst();
     }
 
-    /** A voter is dialled, and an address on another node's interface leads to that node. */
+    /** Other nodes connect to a voter, and an address on another node's interface would reach that node instead. */
     private static boolean isHeld(NodeLink link, NodeLink other) {
         return HostLiterals.same(link.address(), other.interfaceAddress())
                 && other.local().isEmpty();

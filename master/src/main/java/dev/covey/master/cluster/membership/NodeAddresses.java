@@ -28,9 +28,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the cluster's own addresses for workers, which keep VPN users and guests away from them. Each new list makes
- * every worker replace its filter, so in a large cluster the changes that follow one closely are sent together. For one
- * thread.
+ * Lists the cluster's own addresses, so that workers can block VPN users and guests from reaching them. Each new list
+ * makes every worker replace its filter. In a large cluster, changes in quick succession are therefore sent together.
+ * For one thread.
  */
 public final class NodeAddresses implements DispatchFeature {
 

@@ -12,13 +12,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Tells a slow node from a lost one, by its heartbeats, its own alerts and the database's view of it.
+ * Distinguishes a slow node from a lost node. It uses the node's heartbeats, the node's alerts, and the node's health
+ * as a member of the database.
  *
  * @param heard whether its agent has registered in this leader term
  * @param silence time since its last heartbeat, or since the term began
  * @param late whether its heartbeats have recently been late
- * @param alerts what it reported last
- * @param restartTimeout how long it may be silent after announcing an absence; empty if it has announced none
+ * @param alerts the alerts that the node last reported
+ * @param restartTimeout how long the node may be unresponsive after announcing an absence; empty if it has announced
+ *     none
  * @param masterIsSlow whether the active master is short of processor time
  */
 record NodeCondition(
@@ -40,7 +42,7 @@ record NodeCondition(
                 && (quorum.members().isEmpty() || quorum.tolerance(_ -> "").quorate());
     }
 
-    /** Returns how long the node may be silent, which is longer if it is known to be slow or to restart. */
+    /** Returns how long the node may be unresponsive, which is longer if it is known to be slow or to restart. */
     Duration timeout(Duration nodeTimeout) {
         boolean slow = late
                 || !measured().isEmpty()
@@ -88,7 +90,7 @@ record NodeCondition(
         return recent ? "" : before;
     }
 
-    /** If its agent fell silent together with its database, the whole machine is gone. */
+    /** If its agent stopped responding together with its database, the whole machine is gone. */
     private boolean lacksDatabase(QuorumMember member) {
         return member.health() == MemberHealth.UNREACHABLE
                 && member.lastContact()

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Parses SSH credentials, links and node roles from API requests. */
+/** Parses SSH credentials, network links and node roles from API requests. */
 public final class NodeInputParser {
 
     private static final int SSH = 22;
@@ -45,7 +45,7 @@ public final class NodeInputParser {
         return access;
     }
 
-    /** The links of a node. */
+    /** The network links of a node. */
     public static List<NodeLink> links(List<NodeLinkRequest> links) {
         return links.stream().map(NodeInputParser::link).toList();
     }
@@ -97,9 +97,9 @@ public final class NodeInputParser {
     }
 
     /**
-     * The node link in a request.
+     * A node's network link in a request.
      *
-     * @param number Which of the node's links this is.
+     * @param number Which of the node's network links this is.
      * @param address The address that it advertises.
      * @param priority The highest is preferred. Default: 0.
      * @param local The address of its interface, behind NAT.
@@ -120,7 +120,8 @@ public final class NodeInputParser {
      * @param user root, the default, or a user who may use sudo.
      * @param password The user's password, unless privateKey is given.
      * @param privateKey The user's private key, unless password is given.
-     * @param hostKey The fingerprint, SHA256:…. Without it the request is refused with the one that the server shows.
+     * @param hostKey The fingerprint, SHA256:…. Without it the request is refused with the fingerprint that the server
+     *     presents.
      */
     public record SshServerRequest(
             @Destination String host,

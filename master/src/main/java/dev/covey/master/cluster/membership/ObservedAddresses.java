@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * The addresses that an agent found on its machine when it last registered, in the row {@code o/addresses/ID}. They
- * include addresses that the node's links do not name.
+ * include addresses that are in none of the node's network links.
  */
 public record ObservedAddresses(List<String> addresses) {
     private static final int MAX_ADDRESSES = 64;

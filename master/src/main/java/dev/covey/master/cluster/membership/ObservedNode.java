@@ -19,11 +19,11 @@ import java.util.Optional;
 /**
  * What an agent last reported of its node, in the row {@code o/node/ID}.
  *
- * @param version of Covey; empty until it first reported
+ * @param version the node's Covey version; empty until the first report
  * @param warnings for people, at most 16
- * @param capacity what it can give to instances; empty until it has said
+ * @param capacity the resources that the node can give to instances; empty until it has reported them
  * @param alerts what it has measured on its machine, at most one for each cause
- * @param absence what its agent has announced; the next agent's first report removes it
+ * @param absence the planned absence that the agent has announced; the first report after the agent restarts removes it
  */
 @Copyable
 public record ObservedNode(

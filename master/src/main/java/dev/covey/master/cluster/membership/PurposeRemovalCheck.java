@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Refuses to take a purpose from a worker that still has work of that kind, so it never holds more than it may. */
+/**
+ * Refuses to remove a purpose from a worker that still has work of that kind. A worker therefore never has work that
+ * its purposes do not allow.
+ */
 record PurposeRemovalCheck(Resources resources, Resource<NodeSpec, NodeStatus> node, NodeWorkloads workloads) {
 
     private static final int MAX_NAMED = 5;

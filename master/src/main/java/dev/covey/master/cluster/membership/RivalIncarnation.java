@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Records that another incarnation of this cluster is running, as after a restore beside a promoted standby. Neither
- * can tell which one has the data that matters, so both warn and go on.
+ * Records that another incarnation of this cluster is running. This happens, for example, if a backup is restored and a
+ * standby is promoted too. Neither incarnation can tell which has the data that matters, so both warn and keep running.
  *
- * @param node the address of the master that runs it, or the name of a node that follows it
+ * @param node the address of the master that runs the other incarnation, or the name of a node that follows that master
  * @param seenAt cluster time
  */
 public record RivalIncarnation(long incarnation, String node, Instant seenAt) {

@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 
-/** Adds the metrics of the cluster itself to a page: its state, quorum, certificates, backups and operations. */
+/**
+ * Adds the metrics of the cluster itself to a Prometheus metrics page: its state, quorum, certificates, backups and
+ * operations.
+ */
 public record ClusterCollector(MetricsPage page, ViewContext views, LinkedClusterCache linked) {
     void collect() {
         Resources resources = views.resources();

@@ -10,8 +10,8 @@ import dev.covey.runtime.store.StoreView;
 import java.util.List;
 
 /**
- * Exports a master's metrics in Prometheus format. Only the active master adds those of the cluster, so that each has
- * one source. They contain no VPN users' names and no secrets. Needs no quorum. Thread-safe.
+ * Exports a master's metrics in Prometheus format. Only the active master adds the cluster-wide metrics, so that each
+ * metric has one source. The metrics contain no VPN users' names and no secrets. Needs no quorum. Thread-safe.
  */
 public final class MasterMetricsExporter {
     private final StoreReader reader;

@@ -16,7 +16,7 @@ import dev.covey.model.json.EnumNames;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Adds the state, load and links of every node to a page. */
+/** Adds the state, load and network links of every node to a Prometheus metrics page. */
 record NodeCollector(MetricsPage page, ViewContext views) {
     void collect() {
         for (var node : views.resources().list(CoreKinds.NODE)) {
@@ -81,7 +81,7 @@ record NodeCollector(MetricsPage page, ViewContext views) {
         sample.links().forEach(report -> link(name, report));
     }
 
-    /** Takes the labels from the stored links, so that a node cannot make any up. */
+    /** Takes the labels from the stored network links, so that a node cannot make any up. */
     private void link(String node, NodeMetrics.LinkMetrics report) {
         views.resources().get(CoreKinds.NODE, report.master()).ifPresent(master -> {
             for (NodeLink link : master.spec().links()) {

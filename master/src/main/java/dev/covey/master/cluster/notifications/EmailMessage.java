@@ -8,10 +8,10 @@ import java.util.Optional;
 /**
  * An email to the administrators.
  *
- * @param id stays the same when it is sent again, so that a mailbox can tell
+ * @param id stays the same when the email is sent again, so that a mailbox can detect duplicates
  * @param at cluster time
  * @param subject one line; control characters become blanks
- * @param code what is printed below the text
+ * @param code a secret code to print below the text
  */
 public record EmailMessage(String id, Instant at, String subject, String text, Optional<Code> code) {
 

@@ -5,7 +5,7 @@ import dev.covey.runtime.control.Effect;
 /**
  * Sends one email.
  *
- * @param row the key of the row that stands for it
+ * @param row the key of the row that tracks the delivery
  */
 public record MailEffect(String row, EmailMessage letter) implements Effect {
 

@@ -25,11 +25,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Describes one way to notify of events: who receives which events, how often, and in what message.
+ * Describes one channel for notifications about events: who receives which events, how often, and in what message.
  *
  * @param name names the controller, and the rows of its receivers' cursors
  * @param source the kind whose entries it sends: events, or the audit log
- * @param receivers those that are set up
+ * @param receivers the receivers that are configured
  * @param failureReason the reason of the warning for a failed delivery
  * @param message creates the effect that sends one or more events
  */

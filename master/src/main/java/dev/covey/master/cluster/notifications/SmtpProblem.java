@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns an SMTP failure into an error message with a remedy.
  *
- * @param password never repeated, even if the server does
- * @param code never repeated, even if the server does
+ * @param password never appears in the message, even if the server echoes it
+ * @param code never appears in the message, even if the server echoes it
  */
 record SmtpProblem(MailSettings settings, String password, String code) {
 

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Delivers entries of the audit log to the syslog server.
  *
- * @param row the key of the row that stands for it
+ * @param row the key of the row that tracks the delivery
  * @param messages at least one, oldest first
  */
 public record SyslogEffect(String row, List<WebhookMessage> messages) implements Effect {

@@ -12,9 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The payload for one event, as the webhook and the syslog server receive it.
  *
- * @param id stays the same when it is sent again, so that a receiver can tell
+ * @param id stays the same when the message is sent again, so that a receiver can detect duplicates
  * @param at cluster time
- * @param user the VPN user that it is about, as they were then
+ * @param user the VPN user that the event is about, as of the time of the event
  */
 public record WebhookMessage(String id, Instant at, EventSpec event, Optional<Account> user) {
 

@@ -11,9 +11,9 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 
 /**
- * Holds users' events for each webhook that wants them. This is a transactional outbox: a message is stored together
- * with its cause, and deleted once the receiver has accepted it. The event log cannot serve for that, because one day
- * of a large cluster's users would overflow it.
+ * Queues events about VPN users for each webhook that subscribes to them. This is a transactional outbox: a message is
+ * stored together with its cause, and deleted once the receiver has accepted it. The event log cannot serve as the
+ * queue, because in a large cluster one day of user events would overflow it.
  */
 public final class WebhookOutbox {
 

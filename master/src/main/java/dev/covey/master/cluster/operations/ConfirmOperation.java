@@ -14,8 +14,8 @@ import dev.covey.model.cluster.OperationStatus;
 import dev.covey.pki.Sha256Digests;
 
 /**
- * Submits an operation's confirmation code. A wrong code is also committed and uses up a try; the operation shows the
- * result.
+ * Submits an operation's confirmation code. A wrong code is also committed and uses up one attempt. The operation's
+ * status shows the result.
  *
  * @param operation id or name
  */

@@ -42,8 +42,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes expired resources and old history. Its keys are the words of kinds. Asserts what it deletes and nothing else,
- * so that steady writes do not hold it up.
+ * Deletes expired resources and old history. Each of its keys is the name of a resource kind. Its transactions have
+ * preconditions only on the rows that they delete, so that a steady stream of writes does not delay pruning.
  */
 public final class PruningController implements Controller {
     private static final int MAX_AT_ONCE = 30;

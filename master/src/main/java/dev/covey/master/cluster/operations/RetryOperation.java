@@ -12,7 +12,7 @@ import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.json.EnumNames;
 
 /**
- * Tries an operation again that has failed or was cancelled.
+ * Retries an operation that has failed or was cancelled.
  *
  * @param operation id or name
  */

@@ -13,7 +13,7 @@ import dev.covey.wire.v1.NodeRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Has a node install packages, and copies what it says into the operation's log. */
+/** Makes a node install packages, and copies the node's output into the operation's log. */
 public record PrepareNodeJob(NodeRequestBroker broker) implements OperationJob {
     static final String TYPE = "node-prepare";
 

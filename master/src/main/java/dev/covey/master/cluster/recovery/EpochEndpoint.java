@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves {@code GET /v1/epoch}, which reports how current this master's copy of the database is. It is used without
- * quorum and by returning masters that may have been removed, so it needs no certificate and reveals no secrets or
- * names.
+ * Serves {@code GET /v1/epoch}, which reports how current this master's copy of the database is. The endpoint is used
+ * without quorum, and by returning masters that may have been removed. It therefore requires no certificate, and
+ * reveals no secrets or names.
  */
 public final class EpochEndpoint {
 

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Where the masters were before the last recovery or restore. One of them may still run, or may have been recovered
- * too.
+ * The addresses of the masters before the last recovery or restore. One of those masters may still run, or may have
+ * been recovered too.
  *
  * @param at when this incarnation began
  */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param what created, changed or deleted
  * @param kind such as {@code route}
- * @param by who did it; empty if nobody's name was written down
+ * @param by who made the change; empty if no name was recorded
  */
 public record LostChange(
         long revision, String what, String kind, String id, String name, Optional<Instant> at, String by) {

@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
  * Builds the database contents after a recovery or restore: a new incarnation without the lost masters, their inbounds,
  * join strings and sessions.
  *
- * @param cause the audit's word for what was done
- * @param event the same as the reason of an event
- * @param source what the epoch began with, for people
+ * @param cause the verb with which the audit log records the recovery or restore
+ * @param event the reason of the event that records it
+ * @param source a human-readable description of the data that the epoch starts from
  * @param products adds the rows that the products need in a new epoch
  */
 public record NewEpoch(

@@ -38,17 +38,17 @@ import java.util.Optional;
  * @param timeZone The time zone of users' dates and resets, such as Europe/Berlin.
  * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
  * @param operatorAddresses The ranges (CIDR) in which operators may choose floating addresses and ranges of networks.
- * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
+ * @param electionTimeoutMillis How long the active master may be unresponsive before the others elect a new one: 500 to
  *     30000.
- * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
- *     times as long.
+ * @param nodeTimeoutMillis How long a node may be unresponsive before it is lost: 12000 to 300000. A slow node gets
+ *     five times as long.
  * @param singletonLeaseMillis How long a singleton keeps running while its worker reaches no master: 8000 to 300000. It
  *     starts elsewhere a few seconds later.
- * @param restartTimeoutMillis How long a node may stay away after it has announced a restart or a shutdown: 30000 to
+ * @param restartTimeoutMillis How long a node may stay offline after it has announced a restart or a shutdown: 30000 to
  *     3600000.
  * @param shutdownPolicy Whether singletons migrate before their worker reboots or powers off, or wait for it.
- * @param subscriptionUrls The only addresses that users are given, such as https://example.org/path. New links name the
- *     first. Empty for the masters' own address.
+ * @param subscriptionUrls The only addresses that users are given, such as https://example.org/path. New subscription
+ *     URLs use the first address. Empty for the masters' own address.
  * @param subscriptionPort A port that serves nothing but subscriptions, on masters and on the nodes that a subscription
  *     URL names; 0 for none.
  * @param consoleNetworks The only networks that masters serve the console and the API to; empty for all.

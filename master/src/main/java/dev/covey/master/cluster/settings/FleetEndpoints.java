@@ -185,7 +185,7 @@ public final class FleetEndpoints {
     /** The request to update the linked cluster. */
     record UpdateLinkedClusterRequest(Optional<String> name, Map<String, Optional<String>> labels) {}
 
-    /** Documents the two ways to add a cluster: with a server or a link. */
+    /** Documents the two ways to add a cluster: create one on a server, or link an existing cluster. */
     @MergePatch
     record AddClusterRequest(
             @JsonUnwrapped SshConnectHandler.ConnectClusterRequest connect,

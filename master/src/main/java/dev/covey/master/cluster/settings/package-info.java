@@ -1,4 +1,4 @@
-/** The API for reading clusters, for changing the settings of this one, and for adding and removing linked ones. */
+/** The API for reading clusters, for changing this cluster's settings, and for adding and removing linked clusters. */
 @NullMarked
 package dev.covey.master.cluster.settings;
 

@@ -135,7 +135,7 @@ public final class ClusterController implements Controller {
         return ReconcilePlan.of(builder, "the cluster is " + EnumNames.of(now.state()) + why);
     }
 
-    /** Returns one event for each link that has gone down or come back, whoever is affected. */
+    /** Returns one event for each network link that has gone down or come back, whoever is affected. */
     private List<EventSpec> linkEvents(String subject, List<String> before, List<String> now) {
         List<Integer> wereDown =
                 before.stream().flatMap(text -> LinkMonitor.link(text).stream()).toList();

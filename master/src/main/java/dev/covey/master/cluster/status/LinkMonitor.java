@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns what all agents report about the masters' links into one warning for each link number that is down while
- * another is in use. For one thread and one leader term.
+ * Warns about the masters' network links, based on the reports of all agents. It raises one warning for each link
+ * number that is down while another network link is in use. For one thread and one leader term.
  */
 final class LinkMonitor {
 
-    /** A link must be down at two looks; a restarted master's links come up one after the other. */
+    /** A network link must be down at two checks, because a restarted master's links come up one after the other. */
     private static final Duration DOWN_FOR = Duration.ofSeconds(4);
 
     /** A new active master has no reports until the agents have found it. */
@@ -35,7 +35,7 @@ final class LinkMonitor {
 
     private static final Pattern WARNING = Pattern.compile("link([0-7]) is down, .*");
 
-    /** One node's view of one link of a master; {@code inUse} is the link that works instead. */
+    /** One node's view of one network link of a master; {@code inUse} is the link that works instead. */
     private record LinkPath(String observer, String master, int link, boolean reachable, Optional<Integer> inUse) {
         boolean isDown() {
             return !reachable && inUse.isPresent();
@@ -76,7 +76,7 @@ final class LinkMonitor {
         return List.copyOf(warnings.values());
     }
 
-    /** Returns whether all nodes that watch a link reached it at the last look. */
+    /** Returns whether all nodes that watch a network link reached it at the last check. */
     boolean isUp(int link) {
         return paths.stream()
                 .filter(path -> path.link() == link)
@@ -104,7 +104,7 @@ final class LinkMonitor {
                 .formatted(link, inUse, masters);
     }
 
-    /** A node that has no link with a number is not expected to reach that network. */
+    /** A node that has no network link with a given number is not expected to reach that network. */
     private static Stream<LinkPath> paths(NodeMetrics report, Map<String, Resource<NodeSpec, NodeStatus>> nodes) {
         Resource<NodeSpec, NodeStatus> observer = nodes.get(report.node());
         if (observer == null) {

@@ -28,12 +28,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Moves stored dates out of the future after cluster time was set back. Otherwise backups, retries and alarm mails
- * would wait for them, and sessions and join strings would last until then. It reads rows as JSON, so it also covers
- * dates that features add later. The expiry dates of users and tokens stay, because people chose them.
+ * would wait for those dates, and sessions and join strings would last until then. The rewind reads rows as JSON, so it
+ * also covers dates that features add later. The expiry dates of users and tokens stay, because people chose them.
  *
  * @param to the new time
  * @param by how far the time went back
- * @param revision the last revision that was written by the old time
+ * @param revision the last revision that was written before the time was set back
  */
 record DateRewind(Instant to, Duration by, long revision) {
     private static final List<String> HISTORY =

@@ -1,5 +1,5 @@
 /**
- * Shows cluster time, and sets it on an administrator's request. How it advances by itself is in
+ * Shows cluster time, and sets it on an administrator's request. The code that advances cluster time is in
  * {@link dev.covey.runtime.clustertime}.
  */
 @NullMarked

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The parameters of an upgrade operation. They hold the verified digests, so neither a failover nor a change of the
- * source changes what is installed.
+ * The parameters of an upgrade operation. The parameters hold the verified digests, so neither a failover nor a change
+ * of the source changes what is installed.
  *
  * @param packages by architecture; empty if nodes return to the version that they kept
  * @param nodes the ids of the nodes to change

@@ -8,8 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Says which resources a watch stream must send again, because their views show a row that is not their own. The stream
- * itself sends a resource whose specification or status has changed. Thread-safe.
+ * Tells a watch stream which other resources to send again when a row changes. A rule is needed where a resource's view
+ * includes data from a row that is not the resource's own. The stream needs no rule to send a resource whose
+ * specification or status has changed. Thread-safe.
  */
 @FunctionalInterface
 public interface WatchRule {

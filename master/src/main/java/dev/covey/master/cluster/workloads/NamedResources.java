@@ -7,7 +7,7 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
- * A sentence about some resources. It is left out if there are none.
+ * A sentence about some resources. The sentence is left out if there are no such resources.
  *
  * @param sentence with {@code %s} where the names go, if it lists them
  */

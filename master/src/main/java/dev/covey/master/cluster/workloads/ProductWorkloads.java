@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * A product's answers to the questions that the core asks before and after it acts on a node or on the whole cluster.
- * Each default is the answer of a product that the question does not concern. Pure and thread-safe.
+ * The default implementations suit a product that the question does not concern. Pure and thread-safe.
  */
 public interface ProductWorkloads {
     /** Returns its kinds of workload, in the order of plans and of the table in {@code docs/reliability.md}. */

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Things on a node that all fare the same when the node restarts, is drained, is removed or is lost. Resources that
- * fare differently, such as instances of different classes, are different kinds of workload. Pure and thread-safe.
+ * A group of workloads that are all affected alike when their node restarts, is drained, is removed or is lost.
+ * Resources that are affected differently, such as instances of different classes, are different kinds of workload.
+ * Pure and thread-safe.
  */
 public interface WorkloadKind {
     /** Returns what one of them is called at the start of a line, such as "Load balancer". */

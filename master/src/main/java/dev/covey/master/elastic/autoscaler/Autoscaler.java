@@ -9,10 +9,12 @@ import java.util.Locale;
 /**
  * Computes the desired size of an elastic cluster from its load. Pure: the same history gives the same answer.
  *
- * <p>The two thresholds of a cluster are a band, and the number aims at its middle, so that neither of them is met
- * after a change; at constant load the number never moves twice. What it does when there is less to do follows the
- * Horizontal Pod Autoscaler of Kubernetes: of all numbers that were right within the last five minutes, the highest
- * counts. That fewer instances must be able to carry the load is Azure's rule for scale sets.
+ * <p>A cluster's scale-in and scale-out thresholds form a band. The autoscaler chooses a size that puts the utilization
+ * in the middle of the band, so that a change does not trigger either threshold. At constant load it therefore does not
+ * oscillate.
+ *
+ * <p>Scale-in follows the Horizontal Pod Autoscaler of Kubernetes: the highest size that was needed within the last
+ * five minutes counts. As in Azure's scale sets, the remaining instances must be able to carry the load.
  */
 public record Autoscaler(ScalingPolicy scale) {
 

@@ -3,13 +3,13 @@ package dev.covey.master.elastic.autoscaler;
 import java.time.Duration;
 
 /**
- * What the instances of a cluster did at one moment.
+ * The load of a cluster's instances at one moment.
  *
- * @param ago before now
- * @param work the sum of the shares of their processors that they used
- * @param heard how many of them said so
- * @param silent how many served and said nothing
- * @param waiting in how many of them requests waited, in a queue or for a CPU
+ * @param ago the age of the sample
+ * @param work the sum of the instances' utilizations, where 1 is one fully used instance
+ * @param heard the number of instances that reported metrics
+ * @param silent the number of instances that were serving but reported no metrics
+ * @param waiting the number of instances in which requests waited, in a queue or for a CPU
  */
 public record LoadSample(Duration ago, double work, int heard, int silent, int waiting) {
     /** A moment at which no request waited. */

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Runs the autoscaler against a hypothetical load. Pure.
  *
- * @param scale at all times of it
+ * @param scale the scaling policy, which stays the same throughout the simulation
  */
 public record ScalingSimulation(ScalingPolicy scale) {
 

@@ -68,8 +68,8 @@ public record BalancerDrainer(Resources resources, Instant time) {
                 if (!replaced) {
                     yield Optional.empty();
                 }
-                // A silent worker may only have lost its agent, which must not find an order to
-                // close when it returns.
+                // An unresponsive worker may only have lost its agent. The agent must not find an order to close the
+                // load balancer when it returns.
                 boolean due = isReady(resources, balancer.spec().node())
                         && !expectsClients(balancer)
                         && neighbors(balancer.spec()).noneMatch(this::expectsClients);
@@ -85,7 +85,7 @@ public record BalancerDrainer(Resources resources, Instant time) {
         };
     }
 
-    /** Whether DNS may still lead clients to it. */
+    /** Whether DNS may still direct clients to the load balancer. */
     private boolean expectsClients(Resource<LoadBalancerSpec, NoStatus> balancer) {
         int handover = balancer.spec().listener().floatingAddress().isEmpty() ? 0 : HANDOVER_SECONDS;
         int seconds = Math.clamp(balancer.spec().listener().drainSeconds(), handover, DNS_TTL_SECONDS);

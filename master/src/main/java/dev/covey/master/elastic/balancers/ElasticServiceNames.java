@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Gives each elastic cluster on workers a DNS name that leads to its load balancers. */
+/** Gives each elastic cluster on workers a DNS name that resolves to its load balancers. */
 public record ElasticServiceNames() implements ServiceNames {
     private record Service(String id, String label, Resources resources) implements NamedService {
         @Override

@@ -10,7 +10,9 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
 
-/** What the operations on a node do to its load balancers and to the instances of elastic clusters. */
+/**
+ * Describes how operations on a node, such as a drain, affect its load balancers and its instances of elastic clusters.
+ */
 @SuppressWarnings("ImmutableEnumChecker") // the outcomes are a record of strings
 public enum ElasticWorkload implements WorkloadKind {
     INSTANCE(

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The masters' part in floating addresses. The workers elect the holder themselves; any number of clusters may name the
- * same address.
+ * Handles the masters' side of floating addresses. The workers elect the holder of an address themselves. Any number of
+ * clusters may name the same address.
  */
 public record FloatingAddresses(Resources resources) {
 

@@ -36,14 +36,14 @@ final class LoadBalancerPlacer {
     }
 
     /**
-     * Ids of the nodes that should have one. Those that have one keep it while they can serve, and also when they are
-     * not heard from and nobody can take their place: they may serve. The oldest load balancers win, so a worker that
-     * returns takes over from its stand-in.
+     * Returns the ids of the nodes that should run a load balancer. A node keeps its load balancer while it can serve.
+     * An unresponsive node also keeps it if no other node can take its place, because it may still be serving. The
+     * oldest load balancers win, so a worker that returns takes over from its stand-in.
      *
      * <p>All sites count each other's load balancers as their own, so they end up on the same workers. A worker whose
-     * inbound masquerades as a site has them in any case.
+     * inbound masquerades as a site always runs the sites' load balancers.
      *
-     * @param wanted what it is to be, wherever
+     * @param wanted the desired specification, regardless of the worker
      */
     List<String> chosen(LoadBalancerSpec wanted, List<Resource<LoadBalancerSpec, NoStatus>> present) {
         SiteDirectory sites = new SiteDirectory(resources);

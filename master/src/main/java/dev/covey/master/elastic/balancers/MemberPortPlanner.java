@@ -23,8 +23,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Computes who may connect to the ports of elastic clusters' members. Every worker that can run a load balancer may: a
- * stand-in must reach the members from its first health check, also on a worker whose agent is away.
+ * Computes who may connect to the ports of elastic clusters' members. Every worker that can run a load balancer is
+ * allowed. A stand-in load balancer must reach the members from its first health check, even on a worker whose agent is
+ * offline.
  */
 public record MemberPortPlanner(Resources resources) {
 

@@ -12,12 +12,12 @@ import java.util.Optional;
  * An instance of an elastic cluster at this moment.
  *
  * @param id of the instance
- * @param version of what it was made of
- * @param createdAt when
- * @param leaving since when it gets no new connections, if it is to go
+ * @param version the version of the template that it was created from
+ * @param createdAt when it was created
+ * @param leaving since when it has received no new connections, if it is being removed
  * @param displaced whether it must be replaced whatever the roll-out mode, as on a drained worker
- * @param scaleInProtected whether somebody wants it to stay when there are to be fewer
- * @param idle whether no load balancer has a connection to it that it knows of
+ * @param scaleInProtected whether a user has protected it from removal in a scale-in
+ * @param idle whether no load balancer reports a connection to it
  * @param routersInTouchSince see {@link MemberRouters#inTouchSince}
  * @param worker id of its worker or cloud; empty while it has none
  */

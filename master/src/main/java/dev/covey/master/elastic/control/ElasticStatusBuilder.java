@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /**
  * Builds the state and status message of an elastic cluster.
  *
- * @param size how many instances are wanted
- * @param version that they are to have
+ * @param size the desired number of instances
+ * @param version the desired version of their template
  * @param previous the state before this pass
  */
 public record ElasticStatusBuilder(
@@ -52,7 +52,7 @@ public record ElasticStatusBuilder(
      * The status.
      *
      * @param warnings shown whatever the state
-     * @param fault what keeps others from leading to it
+     * @param fault the error of a load balancer or the cloud that keeps traffic from the instances
      */
     ClusterStatus status(List<String> warnings, OwnedResources all, Optional<String> fault) {
         ClusterStatus status = status(all, fault);

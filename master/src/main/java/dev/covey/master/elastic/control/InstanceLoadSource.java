@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Supplies instance load metrics to the autoscaler. Never in the store: a new active master starts with nothing. */
+/**
+ * Supplies instance load metrics to the autoscaler. The metrics are never stored, so a new active master starts without
+ * any.
+ */
 public interface InstanceLoadSource {
 
     /**

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Extends a member's drain to the clients that came by the cluster's name in its network, which no load balancer sees.
- * The drain's time-out still bounds the wait.
+ * Makes a member's drain also wait for clients that connected through the cluster's name in its private network. No
+ * load balancer sees those connections. The drain's time-out still bounds the wait.
  */
 record InternalClients(OwnedResources all, DrainState drains, InstanceLoadSource loads) {
 

@@ -24,11 +24,11 @@ final class LoadHistory {
     private LoadHistory() {}
 
     /**
-     * Adds up what the present instances did.
+     * Sums the load of the current instances.
      *
-     * @param points of each of them, by id, as each place says that knows of them
-     * @param waits of each of them, by id, see {@link InstanceLoadSource#waiting}
-     * @param full how much is all that one can do
+     * @param points by instance id, one series of measurements from each source that reports on the instance
+     * @param waits by instance id; see {@link InstanceLoadSource#waiting}
+     * @param full the value of the metric at which one instance is fully used
      */
     static List<LoadSample> of(
             List<ElasticMember> members,

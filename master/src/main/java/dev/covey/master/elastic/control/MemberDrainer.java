@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * Drains the members that users delete, stop, restart or take a snapshot of, and then carries out the request. The last
- * member in service waits for another one, at most for the start-up deadline. Used once.
+ * member in service waits until another member is in service, but no longer than the start-up deadline. Used once.
  */
 final class MemberDrainer {
 

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 
 /**
  * The workers that send connections to the members of an elastic cluster: those with its load balancers, and those with
- * an instance in its network. A worker whose agent is away keeps using a member that is being drained, and reports none
- * of those connections. So a drain counts only from the time since which all of them have been in touch.
+ * an instance in its network. A worker whose agent is offline keeps using a member that is being drained, and reports
+ * none of those connections. So the drain time counts only from the moment since which all these workers have been in
+ * contact with the masters.
  *
  * @param time the current cluster time
  */

@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Allocates the worker ports that forward to elastic instances. No two instances have the same, whichever worker they
- * are on, so that any worker can take any of them.
+ * Allocates the worker ports that forward to elastic instances. Each port is unique across all workers, so that any
+ * worker can take any instance.
  */
 final class NodePortAllocator {
 

@@ -67,7 +67,7 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
     }
 
     private Stream<Map<String, Health>> onWorkers() {
-        // The last report of a silent worker is out of date once others have taken over.
+        // The last report of an unresponsive worker is out of date once others have taken over.
         List<ObservedBalancer> reports = all.balancers().stream()
                 .filter(b -> BalancerDrainer.isReporting(resources, b.spec()))
                 .filter(b -> lostSince(b.spec().node()).isEmpty())
@@ -181,7 +181,7 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
         if (healthReports.isEmpty()) {
             return was.map(Seen::presence).orElse(Presence.COMING);
         }
-        // An idle report says nothing about health, so it cannot end a silence.
+        // An idle report says nothing about health, so it cannot make an unhealthy instance healthy.
         boolean silent = was.filter(seen -> seen.presence() == Presence.SILENT).isPresent();
         return healthReports.stream().anyMatch(o -> o == Health.UP || (o == Health.IDLE && !silent))
                 ? Presence.HEALTHY

@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which instances come and go. Pure, and without a memory of its own: a roll-out is nothing but this judgement, made
- * again and again, so that any master goes on with it at any point.
+ * Decides which instances of an elastic cluster to create and remove. It has no side effects and keeps no state. A
+ * roll-out is only this decision made repeatedly, so any master can continue a roll-out at any point.
  *
- * @param size how many are wanted
- * @param version that they are to have
- * @param drain how long connections may take to end
- * @param lifecycle when an instance that answers nobody is given up
+ * @param size the desired number of instances
+ * @param version the desired version of their template
+ * @param drain how long open connections may take to finish
+ * @param lifecycle sets how long an instance may be unhealthy before it is replaced
  * @param resources for the zones of workers
  */
 record ReplicaPlanner(

@@ -87,7 +87,7 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
         return new AddDomain(id, address, cluster, body, supplied, seals);
     }
 
-    /** A host shows one certificate, so a new one goes to the domains of all its paths. */
+    /** A host presents one certificate, so a new certificate goes to the domains of all its paths. */
     private CommandPlan update(Resource<DomainSpec, NoStatus> domain, UpdateDomainRequest body, ResourceChange change) {
         SiteAddress address = SiteAddress.parse(domain.name());
         FieldChecks.require(
@@ -131,7 +131,7 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
      * @param cluster The elastic cluster that serves it, unless the URL names one.
      * @param instance The single instance that serves it.
      * @param port The port inside that instance. Defaults to the only one that it publishes.
-     * @param passthrough Passes TLS on by server name, for an application that has its own certificate.
+     * @param passthrough Forwards TLS by server name, for an application that has its own certificate.
      * @param allowHttp Serves plain HTTP instead of redirecting it.
      * @param directory ACME directory URL. Defaults to that of the masters' certificate, or to Let's Encrypt.
      * @param email Contact address for the ACME account.

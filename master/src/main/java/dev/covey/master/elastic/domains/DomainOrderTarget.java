@@ -14,7 +14,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 
-/** Says what the order of a domain's certificate asks for, and where the certificate goes. */
+/** Defines what the ACME order for a domain's certificate requests, and where the issued certificate is stored. */
 public final class DomainOrderTarget {
     private DomainOrderTarget() {}
 

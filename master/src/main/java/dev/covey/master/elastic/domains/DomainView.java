@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param cluster Its elastic cluster; empty if it belongs to an instance.
  * @param instance Its single instance; empty if it belongs to a cluster.
  * @param port The port inside that instance; 0 for a cluster.
- * @param passthrough Whether the application ends TLS.
+ * @param passthrough Whether the application terminates TLS.
  * @param allowHttp Whether plain HTTP is served instead of redirected.
  * @param acme Whether an ACME service issues its certificate, which is renewed then.
  * @param serves Whether it has a certificate, or needs none.

@@ -8,12 +8,12 @@ import dev.covey.model.elastic.CloudSpec;
  * @param authUrl URL of Keystone, with or without {@code /v3}
  * @param region empty if the cloud has only one
  * @param user a user's name, or the id of an application credential: then {@code domain} and {@code project} are empty.
- *     Heat takes it only in clouds that let it be unrestricted and make trusts.
+ *     Heat accepts an application credential only in clouds that allow it to be unrestricted and to create trusts.
  * @param domain the name of the domain that user and project are both in; {@code default} in any case is the one with
  *     that id
  * @param project its name
  * @param secret the password, or the application credential's secret
- * @param authorities PEM certificates by which the cloud is trusted; empty for those that every Java knows
+ * @param authorities the trusted CA certificates in PEM; empty for the JDK's trust store
  */
 public record CloudCredentials(
         String authUrl, String region, String user, String domain, String project, String secret, String authorities) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Delays retries after a cloud operation fails. A master that knows nothing of a failure begins the pause when it sees
- * it. Safe for use by many threads.
+ * Delays retries after a cloud operation fails. A master that has no record of a failure starts the delay when it first
+ * observes the failure. Safe for use by many threads.
  */
 final class CloudRetryBackoff {
 

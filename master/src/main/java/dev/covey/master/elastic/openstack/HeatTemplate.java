@@ -13,8 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Renders a desired stack as a flat Heat template with one server for each instance.
  *
- * @param digest the same for equal orders only
- * @param networks whose subnets it has to be given, by {@link #subnet}
+ * @param digest equal for two templates only if their desired stacks are equal
+ * @param networks the networks whose subnets must be passed as template parameters, named by {@link #subnet}
  */
 record HeatTemplate(ObjectNode tree, String digest, Set<String> networks) {
 

@@ -9,8 +9,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Creates server images with Nova's {@code createImage} action. Each carries the id of the operation that asked for it,
- * by which another master finds it again.
+ * Creates server images with Nova's {@code createImage} action. Each image carries the id of the operation that
+ * requested it, so that another master can find the image after a failover.
  */
 record NovaSnapshotClient(OpenStackSession cloud) {
 

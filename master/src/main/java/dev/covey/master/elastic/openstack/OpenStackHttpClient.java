@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /**
  * The HTTP client for OpenStack, with limits on response size and time. Never follows a redirect, which could carry a
- * token to a stranger. Safe for use by many threads.
+ * token to an untrusted host. Safe for use by many threads.
  */
 final class OpenStackHttpClient {
 

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * An HTTP response from an OpenStack service.
  *
- * @param who the service and its address, for sentences
+ * @param who the service and its address, for error messages
  */
 @SuppressWarnings("ArrayRecordComponent") // only read
 record OpenStackResponse(String who, int status, Function<String, Optional<String>> headers, byte[] body) {

@@ -29,8 +29,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Reconciles the Heat stacks of elastic clusters in OpenStack and records their state. Each cluster has a key of its
- * own, and keeps it until nothing of it is left there.
+ * Reconciles the Heat stacks of elastic clusters in OpenStack and records their state. Each cluster has its own key,
+ * which remains until all its resources in the cloud are deleted.
  */
 public final class StackController implements Controller {
 

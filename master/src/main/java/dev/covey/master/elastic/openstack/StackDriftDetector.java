@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects networking resources of a stack that were deleted outside Heat. Heat does not see that by itself; a server
- * that was deleted, or has lost its place there, no longer answers, and is replaced.
+ * Detects networking resources of a stack that were deleted outside Heat. Heat does not notice such deletions by
+ * itself. Servers need no check here: a server that was deleted, or removed from the load balancer, becomes unhealthy
+ * and is replaced.
  */
 record StackDriftDetector(OpenStackSession cloud, Stack stack) {
 

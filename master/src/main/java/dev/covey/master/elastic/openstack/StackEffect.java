@@ -7,7 +7,7 @@ import dev.covey.runtime.control.Effect;
  * Moves an elastic cluster's stack one step towards its desired state, or deletes it if the cluster is gone.
  *
  * @param cluster id
- * @param epoch of the reign that wants it
+ * @param epoch the epoch of the leader term that planned the effect
  */
 public record StackEffect(String cluster, String epoch) implements Effect {
 

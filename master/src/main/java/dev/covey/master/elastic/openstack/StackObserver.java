@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Reads the current state of a Heat stack.
  *
- * @param order what it is to be
+ * @param order the stack's desired contents
  */
 record StackObserver(OpenStackSession cloud, DesiredStack order) {
 

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Creates, updates and deletes Heat stacks. Safe for use by many threads, of which one at a time cares for a stack.
- * Blocks for the time of a few HTTP requests, never for the cloud's own work. Remembers only tokens and what it tried
- * last, so that another master can go on at any time.
+ * Creates, updates and deletes Heat stacks. Thread-safe, but only one thread at a time may work on a given stack. A
+ * call blocks for a few HTTP requests, and never waits for the cloud to finish its work. The reconciler remembers only
+ * tokens and its last attempt, so another master can take over at any time.
  *
- * <p>All methods throw a {@link dev.covey.model.ProblemException} if the cloud cannot be asked: it does not answer,
- * does not let the login in, or lacks a service. After a lost answer the next step finds out what was done.
+ * <p>All methods throw a {@link dev.covey.model.ProblemException} if the cloud does not answer, rejects the login or
+ * lacks a service. If a response is lost, the next step finds out what the cloud did.
  */
 public final class StackReconciler {
 

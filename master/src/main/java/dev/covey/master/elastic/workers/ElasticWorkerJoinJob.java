@@ -35,8 +35,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Joins an instance of an elastic VPN cluster as a worker and gives it an inbound.
  *
- * @param writer writes the line that it joins by
- * @param pause lets that much time pass
+ * @param writer writes the shell command with which the instance joins
+ * @param pause sleeps for the given duration
  */
 public record ElasticWorkerJoinJob(
         JobCommandRunner steps,

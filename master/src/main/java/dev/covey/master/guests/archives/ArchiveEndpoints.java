@@ -105,7 +105,7 @@ public record ArchiveEndpoints(CommandExecutor executor, NodeRequestBroker broke
                 handler);
     }
 
-    /** Returns the response that passes a worker's output on. */
+    /** Returns the response that forwards a worker's output. */
     public static ApiResponse relay(NodeRequestBroker.ActiveRequest request) {
         return ApiResponse.stream(SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).pass());
     }

@@ -15,8 +15,9 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * An archive on its way from a source to a sink. One worker does both if it can; otherwise this master passes the
- * compressed archive on. A resumed job continues where the sink has read to. For a job's thread, which must close it.
+ * Transfers an archive from a source to a sink. If possible, one worker is both the source and the sink. Otherwise this
+ * master forwards the compressed archive between two workers. A resumed job continues at the position that the sink has
+ * reached. For a job's thread, which must close the transfer.
  */
 public final class ArchiveTransfer implements AutoCloseable {
     private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(2);

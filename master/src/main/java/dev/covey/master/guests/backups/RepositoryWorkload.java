@@ -7,7 +7,7 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
 
-/** What the operations on a node do to the backup repositories that only this node opens. */
+/** Describes how operations on a node, such as a drain, affect the backup repositories that only this node opens. */
 public record RepositoryWorkload() implements WorkloadKind {
     private static final String WAITS = "Scheduled backups wait until the node is back.";
 

@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * The members of an elastic cluster that are out of service for a restart, a stop or a snapshot, but stay members.
  *
- * @param suspended instances that get no new connections, by id, since when
+ * @param suspended the time since which each instance has received no new connections, by instance id
  * @param ready ids of the instances that may be interrupted now
  */
 public record DrainState(Map<String, Instant> suspended, Set<String> ready) {

@@ -14,17 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How an elastic cluster is and what is being done about it, in the row {@code e/elastic/ID}. All times are cluster
- * time.
+ * The state of an elastic cluster and of its controller's work in progress, in the row {@code e/elastic/ID}. All times
+ * are cluster time.
  *
- * @param size how many instances are wanted now
- * @param decisions about the size, the latest last; at most 20
- * @param last number of the instance that was made last; numbers are not used again
- * @param proven what all instances were made of when they last all answered
- * @param refused the version that was given up because its instances did not answer; 0 for none
- * @param leaving instances that get no new connections, by id, since when
- * @param seen how each instance was at the last look, by id
- * @param status for people
+ * @param size the desired number of instances
+ * @param decisions the latest scaling decisions, oldest first; at most 20
+ * @param last the number of the most recently created instance; numbers are never reused
+ * @param proven the template that all instances had when they were last all healthy
+ * @param refused the version that was rolled back because its instances were unhealthy; 0 for none
+ * @param leaving the time since which each draining instance has received no new connections, by instance id
+ * @param seen the last observed health of each instance, by instance id
+ * @param status the status that users see
  * @param healthy how many instances are healthy
  * @param refusal why the version {@code refused} was rolled back
  * @param spread the state of rebalancing
@@ -66,7 +66,7 @@ public record ElasticState(
      * An instance's observed health.
      *
      * @param since when it entered this state
-     * @param starting whether it is silent because it has not passed a check since its process started
+     * @param starting whether it is unhealthy because it has not passed a check since its process started
      */
     public record Seen(Presence presence, Instant since, boolean starting) {}
 

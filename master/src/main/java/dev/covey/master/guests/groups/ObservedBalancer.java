@@ -12,10 +12,10 @@ import java.util.Optional;
 /**
  * What a worker last reported of a load balancer, in the row {@code o/load-balancer/ID}.
  *
- * @param why one sentence if it does not serve
- * @param members how the instances behind it are, by id
- * @param failedChecks what the last health check got, by the id of an instance that is down
- * @param ports those that it has bound
+ * @param why the reason in one sentence, if the load balancer does not serve
+ * @param members the health of the instances behind it, by instance id
+ * @param failedChecks the result of the last health check, by the id of an instance that is down
+ * @param ports the ports that it has bound
  * @param floating absent if it has no floating address
  */
 public record ObservedBalancer(

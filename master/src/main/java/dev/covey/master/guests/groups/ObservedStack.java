@@ -11,12 +11,12 @@ import java.util.Optional;
  * The last observed state of an elastic cluster's Heat stack, in the row {@code o/stack/ID}.
  *
  * @param stack its id in the cloud; empty while there is none
- * @param why one sentence unless all is as it was ordered
+ * @param why the reason in one sentence, unless the stack is in its desired state
  * @param balancer its load balancer's id; empty while there is none
  * @param address where its load balancer is reached; empty while it is not known
- * @param domain the name that leads there; empty for none
- * @param bastion its public address; empty for none
- * @param servers by the instances that they are
+ * @param domain the DNS name of that address; empty for none
+ * @param bastion the bastion's public address; empty for none
+ * @param servers the stack's servers, by instance id
  */
 public record ObservedStack(
         String stack,

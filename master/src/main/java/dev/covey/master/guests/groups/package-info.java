@@ -1,6 +1,7 @@
 /**
- * The stored state of groups of instances: their spread, roll-outs, load balancers and cloud stacks. The elastic
- * clusters own these rows; the scheduler and instances, which lie below them, read them. This feature uses no other.
+ * The stored state of groups of instances: their spread, roll-outs, load balancers and cloud stacks. The code for
+ * elastic clusters writes these rows. The scheduler and the code for instances are lower layers, and only read them.
+ * This feature depends on no other feature.
  */
 @NullMarked
 package dev.covey.master.guests.groups;

@@ -31,8 +31,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Downloads an image to the active master. The image exists only once its checksum has matched; a download that is left
- * half-way is begun again.
+ * Downloads an image to the active master. The image exists only once its checksum has matched. An interrupted download
+ * starts again from the beginning.
  *
  * @param secrets holds the URLs that have a query
  */

@@ -17,8 +17,9 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 
 /**
- * Lets a singleton start from replicas that lack more writes than its volumes' limits allow. The consent holds for this
- * loss of its worker only. The missing writes stay on that worker, in volumes of their own.
+ * Lets a singleton start from replicas that are further behind than its volumes' data loss limits allow. The consent
+ * applies only to the current loss of its worker. The writes that the replicas lack stay on that worker, in separate
+ * volumes.
  *
  * @param instance id or name
  */

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Records why instances on workers failed, and keeps that for a day, even if they are deleted. */
+/** Records why instances on workers failed, and keeps each record for a day, even if the instance is deleted. */
 public final class FailureHistoryController implements Controller {
     static final int MAX_FAILURES = 200;
 

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The changes that destroy an instance's own disk, which is everything that it has written outside its volumes, or a
- * snapshot of it. The instances of elastic clusters are disposable, so nothing that happens to them counts.
+ * Identifies the changes that destroy an instance's own disk or a snapshot of that disk. The own disk holds everything
+ * that the instance has written outside its volumes. The instances of elastic clusters are disposable, so no change to
+ * them counts as data loss.
  */
 public final class InstanceDataLoss {
     /** The rules, for the API's command runner. */

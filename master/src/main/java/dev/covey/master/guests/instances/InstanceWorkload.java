@@ -10,7 +10,7 @@ import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
 
-/** What the operations on a node do to the instances that belong to no elastic cluster. */
+/** Describes how operations on a node, such as a drain, affect its instances that belong to no elastic cluster. */
 @SuppressWarnings("ImmutableEnumChecker") // the outcomes are a record of strings
 public enum InstanceWorkload implements WorkloadKind {
     KEEP_CONTAINER(

@@ -30,7 +30,10 @@ public final class MemberRequests {
                 .flatMap(cluster -> ElasticSpec.of(cluster.spec()));
     }
 
-    /** Returns whether load balancers on workers lead to the instance, which can take it out of service for a while. */
+    /**
+     * Returns whether load balancers on workers send traffic to the instance, and so can take it out of service for a
+     * while.
+     */
     public static boolean isBalanced(Resources resources, InstanceSpec instance) {
         return cluster(resources, instance)
                 .filter(ElasticSpec::usesWorkerBalancers)

@@ -19,8 +19,9 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
- * Chooses the worker on which an instance continues after a restore of the cluster: the one that has its disk, or its
- * old one with a new or outdated disk. If it leaves its old worker, an outdated copy of the disk there is deleted.
+ * Chooses the worker on which an instance continues after a restore of the cluster. The choice is either the worker
+ * that has the instance's disk, or the instance's old worker, which starts it with a new or outdated disk. If the
+ * instance leaves its old worker, any outdated copy of the disk there is deleted.
  *
  * @param instance id or name
  */

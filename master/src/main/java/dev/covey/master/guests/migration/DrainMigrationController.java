@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Starts the migrations that {@link PlannedMoves} calls for: off workers that are drained, in maintenance or shutting
- * down, and back to a preferred worker. A worker sends one at a time, and a failed migration is tried again later.
+ * down, and back to a preferred worker. A worker sends one instance at a time, and a failed migration is tried again
+ * later.
  */
 public final class DrainMigrationController implements Controller {
 

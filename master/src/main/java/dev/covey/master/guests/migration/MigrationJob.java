@@ -26,7 +26,8 @@ import java.util.function.Consumer;
 
 /**
  * Migrates an instance: has its worker copy it, then commits the switch. A failure or a cancellation before the commit
- * aborts the migration, and the instance goes on at its source. The copy continues while the active master changes.
+ * aborts the migration, and the instance keeps running on its source worker. The copy continues while the active master
+ * changes.
  */
 public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, Clock clock, Consumer<Duration> pause)
         implements OperationJob {

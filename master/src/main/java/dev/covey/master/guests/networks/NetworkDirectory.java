@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides what the names in one private network lead to. If an instance and an elastic cluster have the same host name,
- * the older one has it, so that creating something never redirects traffic.
+ * Decides what the names in one private network resolve to. If an instance and an elastic cluster have the same host
+ * name, the older resource keeps the name, so that creating something never redirects traffic.
  */
 public final class NetworkDirectory {
 

@@ -74,7 +74,8 @@ public record InstanceMigration(
 
     /** Refuses a change while the instance migrates, also if a migration begins meanwhile. */
     public static void requireNone(Resources resources, Resource<?, ?> instance, TransactionBuilder builder) {
-        // Once the target owns the instance, it may be silent for ever; that must lock nothing.
+        // Once the target owns the instance, the target may stay unresponsive for ever. That must not block changes to
+        // the instance.
         active(resources.view(), instance.id())
                 .filter(migration -> migration.phase != Phase.SWITCHED
                         || instance.status()

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  * Finds the newest copy of a volume after the cluster was restored. The volume may have failed over or migrated since
  * the backup, so its stored location counts only once the workers' own records confirm it.
  *
- * <p>Data leaves a primary copy only through its replica or through a migration, and that copy's record names the
- * workers on the other end. If each of them still has no more than a replica, the primary copy is the newest. Otherwise
- * all workers must have reported.
+ * <p>Data leaves a primary copy only through its replica or through a migration, and the primary copy's record names
+ * the workers that received the data. If none of those workers has more than a replica, the primary copy is the newest.
+ * Otherwise all workers must have reported.
  */
 public final class NewestCopy {
 

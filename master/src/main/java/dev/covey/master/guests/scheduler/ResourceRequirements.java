@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /**
  * The resources and constraints that a worker must satisfy for an instance.
  *
- * @param ports of the worker
+ * @param ports the worker's ports that the instance needs
  * @param watchdog whether it must never run twice, so that the worker must be able to stop it
  * @param network whether it is in a network, in which others must reach it
  * @param failedOn ids of workers on which it did not run

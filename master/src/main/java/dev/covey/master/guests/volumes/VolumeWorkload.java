@@ -8,7 +8,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the operations on a node do to its volumes and replicas. */
+/** Describes how operations on a node, such as a drain, affect its volumes and replicas. */
 @SuppressWarnings("ImmutableEnumChecker") // the outcomes are a record of strings
 public enum VolumeWorkload implements WorkloadKind {
     LOCAL(

@@ -9,7 +9,7 @@ public enum AccessLevel {
 
     /** Any authenticated caller, even one who must change their password or set up a second factor. */
     OWN,
-    /** Every role but reseller, and nodes of this cluster that show their certificate. */
+    /** Every role but reseller, and nodes of this cluster that present their certificate. */
     MEMBER,
     /** Every role; resellers only where {@link ApiEndpoint#admitsResellers} holds. */
     VIEWER,

@@ -1,8 +1,8 @@
 package dev.covey.master.platform.api;
 
 /**
- * Ends a handler at the point where a dry run would change something. The router answers with the plan. Being an
- * exception, it also skips whatever the handler does after that change.
+ * Ends a handler at the point where a dry run would change something. The router answers with the plan. Because this is
+ * an exception, it also skips whatever the handler would do after that change.
  */
 final class DryRunEnd extends RuntimeException {
 

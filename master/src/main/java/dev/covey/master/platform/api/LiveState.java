@@ -7,11 +7,12 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 
 /**
- * What is known beside the store; only the active master knows all of it.
+ * The state that API responses need and that is not in the store. Only the active master knows all of it.
  *
  * @param metrics live figures of the nodes
  * @param views builds the API view of any resource
- * @param caDigest SHA-256 of this cluster's authority, by which others know it when they link it
+ * @param caDigest SHA-256 of this cluster's CA, which another console pins when it adds this cluster as a linked
+ *     cluster
  * @param time cluster time
  */
 public record LiveState(

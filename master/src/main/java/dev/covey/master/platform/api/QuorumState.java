@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Decides for all API responses whether the cluster has quorum. A stored status cannot report lost quorum, because it
- * cannot be written then.
+ * Decides for all API responses whether the cluster has quorum. A stored status cannot report lost quorum, because
+ * nothing can be written without quorum.
  *
  * @param confirmed false if a majority was asked for this answer and did not confirm it
  */

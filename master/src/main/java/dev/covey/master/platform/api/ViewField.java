@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The path of a field in the API's views, such as {@code status.state} or {@code labels.plan}. Below a list it names
- * that field of each item. For one thread.
+ * The path of a field in the API's views, such as {@code status.state} or {@code labels.plan}. If the path passes
+ * through a list, it refers to that field in each item. For one thread.
  */
 final class ViewField {
 

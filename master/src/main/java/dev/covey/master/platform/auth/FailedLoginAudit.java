@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sums up failed logins by minute and network, and writes them to the audit in one transaction when the minute is over.
- * The log gets the same lines, because the write is lost if this master is no longer the active one by then.
- * Thread-safe; never waits for the store.
+ * Sums up failed logins by minute and network, and writes them to the audit log in one transaction when the minute is
+ * over. The process's own log gets the same lines, because the transaction is lost if this master is no longer active
+ * by then. Thread-safe; never waits for the store.
  */
 public final class FailedLoginAudit {
 

@@ -9,9 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Slows down password guessing: after five failures, each further one doubles the wait. It counts account and network
- * together, so a stranger cannot lock out anybody in another network. It remembers a bounded number of the latest
- * clients. Thread-safe.
+ * Slows down password guessing: after five failures, each further failure doubles the wait. Failures are counted for
+ * each pair of account and network, so an unauthenticated client cannot lock out anybody in another network. The
+ * throttle remembers a bounded number of the latest clients. Thread-safe.
  */
 public final class LoginThrottle {
 

@@ -13,8 +13,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The headers with which a token holder acts on behalf of a user, as a linked console does for all its users. They can
- * only reduce permissions, and the token's name stays in the audit log.
+ * The headers with which a token holder acts on behalf of a user, as a console does when it calls a linked cluster. The
+ * headers can only reduce permissions, and the token's name stays in the audit log.
  */
 public final class OnBehalfHeaders {
 

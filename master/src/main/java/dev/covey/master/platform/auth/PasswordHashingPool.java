@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs password hashes one at a time on a thread of its own, so that they neither occupy request threads nor multiply
- * their memory. The lowest rank runs first, and a full queue drops the highest. Thread-safe.
+ * their memory. The task with the lowest rank runs first. A full queue drops the task with the highest rank.
+ * Thread-safe.
  */
 public final class PasswordHashingPool {
 
@@ -45,7 +46,7 @@ public final class PasswordHashingPool {
         this.platformThreads = platformThreads;
     }
 
-    /** Runs work for an authenticated caller, ahead of strangers, and waits for its result. */
+    /** Runs work for an authenticated caller, ahead of unauthenticated clients, and waits for its result. */
     public <T> T run(Supplier<T> work) {
         return await(submit(Optional.empty(), FIRST, work));
     }

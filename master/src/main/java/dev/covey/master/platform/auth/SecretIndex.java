@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Finds a resource by the hash of its secret. Looking a hash up takes no longer for a right secret than for a wrong
- * one; who finds an id must still compare the hash with that of the resource.
+ * Finds a resource by the hash of its secret. A lookup takes no longer for a correct secret than for a wrong secret. A
+ * caller that finds an id must still compare the hash with the hash stored in the resource.
  */
 public enum SecretIndex {
     /** API tokens. */

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Refuses commands that would grow the store beyond its {@link StoreCapacity}. Controllers do not pass through here;
- * the reserve covers them.
+ * Refuses commands that would grow the store beyond its {@link StoreCapacity}. The writes of controllers are not
+ * checked, because part of the capacity is reserved for them.
  */
 public final class CapacityGuard {
 

@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refuses a planned command that claims a port, an address or a host name which is in use. It sees only the rows before
- * and after, so it holds for every command. Each new claim is judged by itself: a conflict that existed before neither
- * excuses another one nor blocks other changes.
+ * Refuses a planned command that claims a port, an address or a host name which is in use. The guard only compares the
+ * rows before and after the change, so it applies to every command. Each new claim is checked separately. An existing
+ * conflict neither permits a new conflict nor blocks other changes.
  */
 public final class ClaimGuard {
 
@@ -113,7 +113,9 @@ public final class ClaimGuard {
                 false);
     }
 
-    /** Only an administrator can know that the subscriptions' host, which a wildcard covers, leads to a CDN instead. */
+    /**
+     * Only an administrator can know that the subscriptions' host, which a wildcard covers, resolves to a CDN instead.
+     */
     private static Claim strict(Claim claim) {
         return claim.use() == ClaimUse.WILDCARD_DOMAIN
                 ? new Claim(claim.item(), claim.node(), ClaimUse.DOMAIN, claim.owner(), false)

@@ -86,8 +86,8 @@ public final class ClaimRegistry {
     }
 
     /**
-     * Returns a claim that is in the way of another. A port that is not placed yet needs one worker on which it is
-     * free, and no other claim may take the last such worker from it.
+     * Returns a claim that conflicts with the wanted claim. A port that is not placed yet needs one worker on which it
+     * is free, and no other claim may take the last such worker from it.
      */
     public Optional<Claim> obstacle(Claim wanted) {
         Optional<Claim> direct = conflict(wanted);

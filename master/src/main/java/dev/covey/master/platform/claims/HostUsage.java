@@ -17,13 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a node has reported that others use on its machine, in the row {@code o/host/ID}. The report is untrusted, so
- * the constructor drops what is malformed or too much.
+ * The ports and networks that other software uses on a node's machine, as the node reported them, in the row
+ * {@code o/host/ID}. The report is untrusted, so the constructor drops entries that are malformed or exceed the limits.
  *
  * @param listeners the TCP ports of other programs
  * @param networks the machine's subnets and routes, in CIDR notation
  * @param addresses its gateways and name servers
- * @param unreleased the ids of instances, by a port that they no longer publish but keep until they restart
+ * @param unreleased maps a port to the id of an instance that no longer publishes the port, but keeps it until a
+ *     restart
  */
 public record HostUsage(
         List<Listener> listeners, List<String> networks, List<String> addresses, Map<Integer, String> unreleased) {

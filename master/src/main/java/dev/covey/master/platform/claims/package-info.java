@@ -1,6 +1,6 @@
 /**
- * The registry of what ports, addresses and host names are used for, and the guard that holds every command to it. The
- * resources declare their claims themselves; see {@link dev.covey.model.claims.Claimant}.
+ * The registry of what ports, addresses and host names are used for, and the guard that checks every command against
+ * the registry. The resources declare their claims themselves; see {@link dev.covey.model.claims.Claimant}.
  */
 @NullMarked
 package dev.covey.master.platform.claims;

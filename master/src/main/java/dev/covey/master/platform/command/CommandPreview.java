@@ -15,8 +15,8 @@ import java.util.List;
  * The outcome of a command that was planned and checked, but not committed.
  *
  * @param after a copy of the store with the command applied, which nobody else sees
- * @param resources those whose specifications it writes or deletes
- * @param effects its audit line, for changes to other rows, and the consequences that it names
+ * @param resources the resources whose specifications the command writes or deletes
+ * @param effects the consequences that the command names, and its audit line if it changes other rows
  * @param destroys sentences about the data that it destroys
  */
 public record CommandPreview(

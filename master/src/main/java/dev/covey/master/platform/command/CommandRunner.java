@@ -21,9 +21,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Runs commands against the store on the active master, one transaction at a time: those that arrive during a commit
- * share the next (decision 48). Thread-safe and non-blocking. Stages fail with a {@link ProblemException}, and what
- * depends on them must not block.
+ * Runs commands against the store on the active master, one transaction at a time. Commands that arrive during a commit
+ * share the next transaction (decision 48). Thread-safe and non-blocking. The returned completion stages fail with a
+ * {@link ProblemException}, and actions that depend on those stages must not block.
  */
 public final class CommandRunner {
 

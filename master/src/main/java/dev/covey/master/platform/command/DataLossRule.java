@@ -6,8 +6,8 @@ import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
 
 /**
- * Recognizes the changes that destroy users' data. A rule sees only the rows before and after a change, so it holds for
- * every command that makes this change. Each feature that stores users' data declares its rules.
+ * Recognizes the changes that destroy users' data. A rule sees only the rows before and after a change, so it applies
+ * to every command that makes this change. Each feature that stores users' data declares its rules.
  *
  * @param prefix the rule is asked about each row with this prefix that is written or deleted
  */

@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Commands that are committed in one transaction (group commit). Each is planned on the result of those before it. No
- * row but a counter is written twice, so every version of a resource has a revision of its own. For one thread at a
- * time.
+ * Commands that are committed in one transaction (group commit). Each command is planned on the result of the commands
+ * before it. Only counter rows may be written twice, so every version of a resource has a revision of its own. For one
+ * thread at a time.
  */
 final class GroupCommit {
 

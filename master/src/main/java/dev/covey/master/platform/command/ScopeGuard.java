@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds a planned command to the scope of its caller's token. The router knows only the endpoint, but an update may
- * create resources, as a CSV import does. So each resource that a plan creates or deletes needs that verb.
+ * Refuses a planned command that exceeds the scope of its caller's token. The router checks only the endpoint, but an
+ * update may also create resources, as a CSV import does. The scope must therefore allow creating each resource that
+ * the plan creates, and deleting each resource that it deletes.
  */
 final class ScopeGuard {
 

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages all agent sessions for one leader term. A step machine: {@link #step} is called by one thread at a time; all
- * else may be called from any thread.
+ * Manages all agent sessions for one leader term. The dispatcher is a step machine: {@link #step} is called by one
+ * thread at a time. All other methods may be called from any thread.
  */
 public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor {
     private static final Logger LOG = LoggerFactory.getLogger(AgentDispatcher.class);

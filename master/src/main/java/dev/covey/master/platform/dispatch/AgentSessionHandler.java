@@ -74,7 +74,7 @@ final class AgentSessionHandler {
         this.reportCheck = new StatusReportCheck(context);
     }
 
-    /** Closes the sessions that have been silent for too long. Call it every second. */
+    /** Closes the sessions that have been idle for too long. Call it every second. */
     void closeIdleSessions() {
         nodeTimeout = admission.nodeTimeout();
         context.sessions().all().forEach(this::closeIfIdle);
@@ -164,8 +164,8 @@ final class AgentSessionHandler {
     }
 
     /**
-     * Sends an unknown node away. It erases its instances if it was removed, so that is said only if no recovery can
-     * have lost its row.
+     * Refuses the session of an unknown node. A node erases its instances when it is told that it was removed. The
+     * master therefore says so only if no recovery can have lost the node's row.
      */
     private void dismiss(AgentSession session, Epoch seen) {
         admission

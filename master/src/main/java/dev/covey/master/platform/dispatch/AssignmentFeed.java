@@ -14,9 +14,10 @@ import java.util.Map;
 /**
  * Streams assignments to one agent: a full set first, then deltas. For one thread.
  *
- * <p>A full set is walked through in order of the shared items' numbers while the catalog goes on changing: a change
- * behind the cursor is remembered and sent as a delta after the walk, one before it is met on the way. So nothing is
- * copied, and no more is in memory than one chunk and the keys that changed.
+ * <p>To send a full set, the feed iterates over the shared items in order of their numbers, while the catalog keeps
+ * changing. If an item changes after the cursor has passed it, the feed sends the change as a delta afterwards. If an
+ * item changes ahead of the cursor, the iteration picks up the change. The catalog is therefore never copied, and the
+ * feed holds only one chunk and the keys that changed.
  */
 public final class AssignmentFeed {
     private static final int CHUNK = 500;

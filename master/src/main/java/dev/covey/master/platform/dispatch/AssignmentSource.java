@@ -9,7 +9,8 @@ import java.util.function.BiFunction;
 
 /**
  * Builds the assignments for one kind of resource and parses the agents' reports on them. The dispatcher watches the
- * kind, sends what changes, stores the reports and deletes them with their assignment. Called on its thread.
+ * kind, sends what changes, stores the reports and deletes them with their assignment. Called on the dispatcher's
+ * thread.
  */
 public interface AssignmentSource extends DispatchFeature {
 

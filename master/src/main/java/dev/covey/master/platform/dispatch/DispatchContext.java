@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  * The state and dependencies that the dispatcher's components and the features share. For one thread.
  *
  * @param now the monotonic clock at the present step
- * @param awake is told the id of each node that is heard from after a silence
+ * @param awake called with the id of each node that responds again after being unresponsive
  */
 public record DispatchContext(
         AgentDispatcher.TermInfo term,

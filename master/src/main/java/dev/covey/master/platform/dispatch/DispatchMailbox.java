@@ -4,9 +4,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Queues work from other threads for the dispatcher's thread. Bounded by those who post: one message of an agent at a
- * time, one commit of a kind at a time; only changes of the store are dropped beyond a bound, and then everything is
- * read again. Safe for use by many threads.
+ * Queues work from other threads for the dispatcher's thread. Safe for use by many threads.
+ *
+ * <p>The senders keep the queue bounded: each agent has at most one message in it, and each kind of commit at most one
+ * result. Only changes of the store are dropped, when their number exceeds a limit. The dispatcher then reads
+ * everything from the store again.
  */
 public final class DispatchMailbox {
     private static final int MAX_CHANGES = 10_000;

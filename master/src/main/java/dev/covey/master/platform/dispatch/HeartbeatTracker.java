@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
  * Tracks each node's last heartbeat and clock offset. Kept in memory only, so a new active master starts empty.
  * Thread-safe.
  *
- * <p>Time in which this master could not answer heartbeats is nobody's silence: every time that this class returns is
- * moved forward by the stalls since then. That only delays fencing.
+ * <p>A stall is a period in which this master could not answer heartbeats. Stalls must not make nodes look
+ * unresponsive, so every timestamp that this class returns is moved forward by the length of the stalls since that
+ * timestamp. This adjustment can only delay fencing.
  */
 public final class HeartbeatTracker {
 
@@ -105,7 +106,7 @@ public final class HeartbeatTracker {
      * Records a heartbeat or a registration.
      *
      * @param sameSession whether the previous one came on the same connection
-     * @return whether it ends a silence
+     * @return whether the node was unresponsive until now
      */
     boolean beat(String node, boolean sameSession, Optional<Duration> ahead) {
         long now = now();

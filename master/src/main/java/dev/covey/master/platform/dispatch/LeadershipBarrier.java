@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays an action until a quorum has confirmed that this master still leads. One confirmation serves all that wait.
- * For one thread.
+ * Delays an action until a quorum has confirmed that this master still leads. One confirmation serves all waiting
+ * actions. For one thread.
  */
 public final class LeadershipBarrier {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipBarrier.class);

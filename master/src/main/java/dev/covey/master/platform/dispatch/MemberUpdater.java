@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Keeps the signed list of masters current and sends removed nodes away. For one thread. */
+/** Keeps the signed list of masters current, and closes the sessions of removed nodes. For one thread. */
 final class MemberUpdater {
     /** The rows that it follows. */
     static final List<String> WATCHED = List.of(

@@ -8,10 +8,10 @@ import dev.covey.wire.v1.Register;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Membership's decisions about agents that register. Called on the dispatcher's thread. */
+/** Lets the membership feature decide whether to admit an agent that registers. Called on the dispatcher's thread. */
 public interface NodeAdmission {
 
-    /** Returns for how long a node may be silent. */
+    /** Returns for how long a node may be unresponsive. */
     Duration nodeTimeout();
 
     /** Returns whether a member with its pinned key may open the session; otherwise it refuses the session. */

@@ -3,7 +3,10 @@ package dev.covey.master.platform.dispatch;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.EventSpec;
 
-/** Raises the alarm for a report that Covey's agent would not send, once an hour for each node. For one thread. */
+/**
+ * Raises an alarm when a node sends a report that Covey's own agent would never send. Each node causes at most one
+ * alarm an hour. For one thread.
+ */
 public final class ReportAlarms {
 
     private final DispatchContext context;

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes agents' reports to the store in batches, one transaction at a time. Each row has its latest content only; what
- * is in the store already is not written. For one thread.
+ * Writes agents' reports to the store in batches, one transaction at a time. Only the latest content of each row is
+ * written. A row is skipped if the store already has that content. For one thread.
  */
 public final class ReportBatchWriter {
     private static final Logger LOG = LoggerFactory.getLogger(ReportBatchWriter.class);

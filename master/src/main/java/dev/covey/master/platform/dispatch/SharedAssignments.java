@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.NavigableMap;
 
 /**
- * Numbered assignments that many nodes receive, selected by the tags of each node's own items. They are too many to be
- * copied for each node, so a feed walks through them. Called on the dispatcher's thread.
+ * Numbered assignments that many nodes receive, selected by the tags of each node's own items. There are too many to
+ * copy for each node, so each node's feed iterates over the shared collection. Called on the dispatcher's thread.
  */
 public interface SharedAssignments {
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Delays an action until the watches have caught up with the store, so that agents never get stale assignments. Before
- * that, until all that was there at the beginning has been read. For one thread.
+ * Delays an action until the watches have caught up with the store, so that agents never get stale assignments. Actions
+ * also wait for the initial load of the store. For one thread.
  */
 public final class WatchBarrier {
     private static final long NOT_LOADED = -1;

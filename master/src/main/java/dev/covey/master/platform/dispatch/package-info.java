@@ -3,10 +3,10 @@
  *
  * <p>{@link dev.covey.master.platform.dispatch.AgentDispatcher} is a step machine that runs for one leader term. It
  * sends each node a full set of assignments and then deltas, stores reports, and acknowledges heartbeats only after
- * confirming leadership. Assignments are never stored; their hashes let a new active master resend nothing to workers
- * that are up to date.
+ * confirming leadership. Assignments are never stored. A new active master compares their hashes, and resends nothing
+ * to workers that are up to date.
  *
- * <p>It leaves the content to the features. A feature assigns a kind of resource with an
+ * <p>The dispatcher leaves the content of assignments to the features. A feature assigns a kind of resource with an
  * {@link dev.covey.master.platform.dispatch.AssignmentSource} and takes part in sessions with a
  * {@link dev.covey.master.platform.dispatch.DispatchFeature}. The wiring lists them.
  */

@@ -77,10 +77,10 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     private final Supplier<NodeHttpsClient> newClient;
     private volatile NodeHttpsClient client;
 
-    /** Selects the link on which to dial a master that has several. */
+    /** Selects the network link on which to connect to a master that has several. */
     @FunctionalInterface
     public interface AddressSelector {
-        /** Where to dial a master whose API has this address. */
+        /** Returns where to connect to a master whose API has this address. */
         HostPort to(String master, HostPort own);
     }
 
@@ -89,7 +89,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
      *
      * @param stalled whether the disk of a master, by node id, has stopped completing writes
      * @param self this master's node id
-     * @param selector selects the links to other masters
+     * @param selector selects the network links to other masters
      * @param clients creates a client with this master's certificate and a connect timeout
      */
     public HttpsMasterForwarder(
@@ -119,7 +119,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
             HttpRequest.Builder request = request(call, active.get());
             ApiResponse response = send(request);
             if (isProblem(response, 403, ForwardedHeaders.NOT_A_MASTER)) {
-                // Pooled connections still show the key that this node had before a rotation.
+                // Pooled connections still present the key that this node had before a rotation.
                 client = newClient.get();
                 response = send(request);
             }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * The client of an HTTP connection.
  *
  * @param address its source address
- * @param client the address that a trusted proxy speaks for; otherwise the source address
+ * @param client the client's address as a trusted proxy reports it; otherwise the source address
  * @param chain the client certificate that the handshake verified, leaf first; empty for none
  * @param connectionAge returns how long the TCP connection has been open
  */

@@ -22,8 +22,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Collects the answer to one scrape by Prometheus, beside the standard metrics of the process and the JVM. Nothing is
- * kept or even loaded on a node that nobody scrapes. Labels are given as names and values in turn. For one thread.
+ * Collects the metrics for one Prometheus scrape, in addition to the standard metrics of the process and the JVM.
+ * Nothing is kept or even loaded on a node that nobody scrapes. Labels are given as alternating names and values. For
+ * one thread.
  */
 public final class MetricsPage {
     /** The media type of {@link #render}. */

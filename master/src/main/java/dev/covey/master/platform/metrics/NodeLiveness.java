@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Tells controllers when each node last sent a heartbeat. Never in the store. Times are moved forward by this master's
- * own stalls. Safe for use by many threads.
+ * Tells controllers when each node last sent a heartbeat. The times are never written to the store. They are moved
+ * forward by the length of this master's own stalls. Safe for use by many threads.
  */
 public interface NodeLiveness {
     /** Returns when this leader term began, in monotonic nanoseconds. */

@@ -92,7 +92,7 @@ public record NodeMetrics(
     public record InboundMetrics(String id, int online, long bytesPerSecond) {}
 
     /**
-     * The health of one link to a multi-link master, as this node sees it.
+     * The health of one network link to a master that has several, as this node sees it.
      *
      * @param master its node id
      * @param inUse whether the link is in use

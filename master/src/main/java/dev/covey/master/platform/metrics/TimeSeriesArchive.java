@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reads up to a week of a resource's measurements: from memory where this master has them, and else from the rows of
- * {@link TimeSeriesSaver}. Thread-safe; blocks for at most 43 small reads of the local disk.
+ * Reads up to a week of a resource's measurements. It reads from memory where this master has the data, and otherwise
+ * from the rows of {@link TimeSeriesSaver}. Thread-safe; blocks for at most 43 small reads of the local disk.
  *
  * @param time cluster time
  */

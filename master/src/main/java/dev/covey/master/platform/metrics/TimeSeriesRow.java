@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /**
  * Four hours of one resource's measurements, in the disk row {@code z/metrics/BLOCK/ID}. Blocks are counted from 1970.
- * A longer block would be rewritten at more cost, and a shorter one would fill etcd's index. Not thread-safe.
+ * Longer blocks would cost more to rewrite, and shorter blocks would fill etcd's index. Not thread-safe.
  */
 final class TimeSeriesRow {
     static final String PREFIX = DiskRows.PREFIX + "metrics/";

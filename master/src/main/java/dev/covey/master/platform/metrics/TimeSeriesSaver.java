@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On the active master, writes the measurements in memory to disk rows, and deletes those older than a week. A resource
- * is written once in each of its steps. Blocks; for one thread at a time.
+ * On the active master, writes the measurements in memory to disk rows, and deletes the rows that are older than a
+ * week. A resource's measurements are written once in each time step. Blocks; for one thread at a time.
  */
 public final class TimeSeriesSaver implements Runnable {
     /** With 43 rows each, this bounds the history to about 43,000 keys. Further resources have only the last hour. */

@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the last hour of resources' named measurements in memory, in steps of ten seconds. Each takes 1.5 KB.
+ * Keeps the last hour of resources' named measurements in memory, in steps of ten seconds. Each series takes 1.5 KB.
  * {@link TimeSeriesArchive} keeps them for longer. Safe for use by many threads.
  */
 public final class TimeSeriesStore {

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The rates in a node's heartbeats, summed up over time. Prometheus needs counters: a rate of one second says little
- * about the minute between two scrapes. They start at zero with each session of the node.
+ * The rates in a node's heartbeats, summed up over time. Prometheus needs counters, because a rate measured over one
+ * second says little about the minute between two scrapes. The totals start at zero with each session of the node.
  *
  * @param inboundBytes by the id of the inbound
  * @param requests by the id of the load balancer
@@ -21,7 +21,7 @@ public record TrafficTotals(
         Map<String, Double> errors) {
     static final TrafficTotals ZERO = new TrafficTotals(0, 0, Map.of(), Map.of(), Map.of());
 
-    /** A rate says nothing about a longer silence before it. */
+    /** A rate says nothing about a longer gap between heartbeats. */
     private static final long MAX_MILLIS = 15_000;
 
     /** Adds a sample's rates for the time since the last one, and forgets what it no longer names. */

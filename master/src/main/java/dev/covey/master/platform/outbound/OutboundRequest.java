@@ -29,7 +29,7 @@ import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP request to a server outside the cluster. It has a connection of its own, and its {@link OutboundPolicy}
+ * An HTTP request to a server outside the cluster. Each request has its own connection. Its {@link OutboundPolicy}
  * checks the address of that connection and of each redirect. For one thread; blocks.
  */
 public final class OutboundRequest {

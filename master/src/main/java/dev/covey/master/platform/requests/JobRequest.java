@@ -19,9 +19,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job's request to a worker. It attaches again when the worker's session is lost, and a resumed job finds it by its
- * key and reads its results again (decision 45). One thread reads the replies, and another may send input. The job must
- * close it.
+ * A job's request to a worker. If the worker's session is lost, the request attaches to the next session. A resumed job
+ * finds the request by its key, and reads the results again (decision 45). One thread reads the replies, and another
+ * may send input. The job must close the request.
  */
 public final class JobRequest implements AutoCloseable {
     static final NodeRequestInput RELEASE =
@@ -29,7 +29,7 @@ public final class JobRequest implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** A silent call may be dead without having been closed, so it is replaced now and then. */
+    /** A call without replies may be dead without having been closed, so it is replaced now and then. */
     private static final int MAX_SILENT_POLLS = 10;
 
     private static final int REPLIES_BETWEEN_CHECKS = 64;
@@ -120,7 +120,7 @@ public final class JobRequest implements AutoCloseable {
     /**
      * Waits for the worker's next reply, however long its task takes.
      *
-     * @throws ProblemException if the task fails, the worker restarts or stays away, or the job must stop
+     * @throws ProblemException if the task fails, the worker restarts or stays offline, or the job must stop
      */
     public NodeReply next() throws InterruptedException {
         NodeReply reply = nextUnacknowledged();

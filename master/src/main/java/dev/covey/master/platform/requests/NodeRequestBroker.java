@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Sends requests from the active master to nodes: interactive ones such as logs and exec, which end with their
- * connection, and those of jobs, which survive it. Safe from any thread; blocks.
+ * Sends requests from the active master to nodes. Interactive requests, such as logs and exec, end when their
+ * connection ends. The requests of jobs survive a lost connection. Safe from any thread; blocks.
  */
 public final class NodeRequestBroker implements NodeReplyListener {
     /** The problem code of a request whose outcome is unknown, because its node does not answer. */

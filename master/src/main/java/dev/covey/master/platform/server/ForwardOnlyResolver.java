@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns off reverse DNS lookups in the whole process. Libraries ask for the names of their peers, which blocks a
- * platform thread for seconds if the peer's name server wants that. The Java runtime finds this class as a service.
+ * Turns off reverse DNS lookups in the whole process. Libraries ask for the names of their peers, and a peer's name
+ * server can make such a lookup block a platform thread for seconds. The Java runtime finds this class as a service.
  */
 public final class ForwardOnlyResolver extends InetAddressResolverProvider {
 
@@ -47,8 +47,8 @@ public final class ForwardOnlyResolver extends InetAddressResolverProvider {
 
     /**
      * Puts addresses without a route last (RFC 6724, rule 1); a JVM has only one resolver, so that is done here too.
-     * Java's clients dial only the first address, and Java puts IPv4 first, so a machine with only IPv6 would reach no
-     * dual-stack site, mail server or bucket.
+     * Java's clients connect only to the first address, and Java puts IPv4 first, so a machine with only IPv6 would
+     * reach no dual-stack site, mail server or bucket.
      */
     private static Stream<InetAddress> routableFirst(Stream<InetAddress> addresses) {
         Map<Boolean, List<InetAddress>> routable =

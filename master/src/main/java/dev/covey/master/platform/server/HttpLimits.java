@@ -5,12 +5,13 @@ import java.time.Duration;
 /**
  * The limits of one HTTP listener.
  *
- * @param connections open at a time, for each of three groups: those that have sent nothing, the anonymous and the
- *     authenticated
- * @param headerBytes of one request
- * @param streams of one HTTP/2 connection at a time
- * @param idle how long a connection may be silent between two requests
- * @param readTimeout how long the first request of a connection may take, handshake included, and the body of any
+ * @param connections the most open connections in each of three groups: connections that have sent nothing, anonymous
+ *     connections and authenticated connections
+ * @param headerBytes the most header bytes of one request
+ * @param streams the most concurrent streams of one HTTP/2 connection
+ * @param idle how long a connection may be idle between two requests
+ * @param readTimeout the time limit for a connection's first request, including the handshake, and for the body of
+ *     every request
  * @param writeTimeout how long a client may refuse to read its response
  */
 public record HttpLimits(

@@ -44,7 +44,7 @@ record JettyExchange(
         if (permit.isEmpty()) {
             return;
         }
-        // A handler or an event stream may be silent for long; blocked writes still time out.
+        // A handler or an event stream may send nothing for a long time; blocked writes still time out.
         request.addIdleTimeoutListener(_ -> false);
         try {
             serve(handler, permit.get());
@@ -140,7 +140,7 @@ record JettyExchange(
     private RequestTarget target() {
         HttpURI uri = request.getHttpURI();
         String path = Objects.requireNonNullElse(uri.getPath(), "");
-        // The API's paths are exact, but users' links may end in a slash.
+        // The API's paths are exact, but users' subscription URLs may end in a slash.
         boolean forUsers = path.length() > 2
                 && path.endsWith("/")
                 && LimitedConnector.clientOf(endPoint())

@@ -10,12 +10,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * How a listener treats its clients. It asks for each connection and request, on any thread, so neither function may
- * block.
+ * How a listener treats its clients. The listener calls the functions for each connection and request, on any thread,
+ * so neither function may block.
  *
  * @param trustedProxies the networks whose {@code X-Forwarded-For} header counts
- * @param explainsErrorsTo who gets more than a status when the server itself refuses a request
- * @param servesNodes whether it asks clients for a certificate, which few web servers do
+ * @param explainsErrorsTo selects the clients that get an explanation, and not only a status code, when the server
+ *     itself refuses a request
+ * @param servesNodes whether the listener asks clients for a certificate, which few web servers do
  */
 public record ListenerPolicy(
         Supplier<List<CidrBlock>> trustedProxies, Predicate<RequestPeer> explainsErrorsTo, boolean servesNodes) {

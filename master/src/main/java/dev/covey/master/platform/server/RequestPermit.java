@@ -6,7 +6,7 @@ interface RequestPermit {
     /** For the Unix socket, which only its owner can reach. */
     RequestPermit UNLIMITED = new RequestPermit() {};
 
-    /** The request has shown valid credentials. */
+    /** The request has presented valid credentials. */
     default void authenticated() {}
 
     /** The handler begins to wait for the body. */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The set of features that a cluster may use. A feature whose data an older release cannot handle waits until an
- * administrator raises the level. The level never falls.
+ * The set of features that a cluster may use. If an older release cannot handle a feature's data, the feature stays
+ * disabled until an administrator raises the level. The level never falls.
  *
  * @param minVersion the oldest release that supports this level
  * @param features what this level adds, for messages

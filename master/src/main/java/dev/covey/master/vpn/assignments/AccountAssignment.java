@@ -4,7 +4,10 @@ import dev.covey.master.platform.dispatch.NodeAssignments;
 import dev.covey.master.platform.dispatch.SharedAssignments;
 import dev.covey.wire.SetHash;
 
-/** An account in the cores of some workers: a user's own, or that of an imported secret. */
+/**
+ * An account that is assigned to the VPN cores of some workers. It is either a user's own account or the account of an
+ * imported secret.
+ */
 sealed interface AccountAssignment extends SharedAssignments.SharedItem permits UserAssignment, ImportedAssignment {
     AccessGroupKey access();
 

@@ -9,8 +9,9 @@ import dev.covey.runtime.store.StoreRow;
 import java.util.List;
 
 /**
- * Loads users in small batches at the start of a leader term, so that agents can connect meanwhile. It reads what the
- * store has by then; what changes where it has been comes by the watches. For one thread.
+ * Loads users in small batches at the start of a leader term, so that agents can connect meanwhile. Each batch reads
+ * the current state of the store. The store's watches deliver later changes to the users that are already loaded. For
+ * one thread.
  */
 final class IncrementalUserLoader {
     private static final int USERS_A_STEP = 25;

@@ -18,7 +18,8 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * Traffic totals that are being committed to the store. Sent again unchanged until it is known what became of them.
+ * Traffic totals that are being committed to the store. The same transaction is retried unchanged until its outcome is
+ * known.
  *
  * @param parts by node
  * @param deletions rows of users and nodes that are gone

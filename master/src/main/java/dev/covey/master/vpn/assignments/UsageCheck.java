@@ -20,8 +20,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets aside the traffic that a worker cannot have served: that of users who were not assigned to it, and what exceeds
- * {@link #BYTES_PER_SECOND}. It raises an alarm that names the worker. For one thread and one leader term.
+ * Rejects reported traffic that a worker cannot have served. That is the traffic of users who were not assigned to the
+ * worker, and traffic above {@link #BYTES_PER_SECOND}. A rejection raises an alarm that names the worker. For one
+ * thread and one leader term.
  */
 final class UsageCheck {
 
@@ -121,7 +122,7 @@ final class UsageCheck {
         formerTags.remove(node);
     }
 
-    /** Returns the batch without what is set aside. Call it once for each batch. */
+    /** Returns the batch without the rejected traffic. Call it once for each batch. */
     UsageBatch plausible(String node, UsageBatch batch) {
         long now = context.now().getAsLong();
         Allowance allowance = allowances.computeIfAbsent(node, _ -> new Allowance(now));

@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Commits VPN users' traffic to the store exactly once. Batches are summed in memory and committed every ten seconds,
  * or immediately when a user crosses a limit. One transaction checks each node's usage mark, advances it and writes the
- * counters. Only one is in flight; if its outcome is unknown it is retried unchanged, and the marks show whether it was
- * applied. Not thread-safe.
+ * counters. Only one transaction is in flight at a time. If its outcome is unknown, it is retried unchanged, and the
+ * marks show whether it was applied. Not thread-safe.
  */
 final class UsageLedger {
     private static final Logger LOG = LoggerFactory.getLogger(UsageLedger.class);

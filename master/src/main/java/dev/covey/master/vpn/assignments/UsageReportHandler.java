@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 
 /**
  * Passes agents' traffic reports to the ledger and acknowledges the committed ones. Batches wait while users are still
- * being read, and while a node has much to commit. For one thread.
+ * being read, and while their node has a large backlog of uncommitted traffic. For one thread.
  */
 final class UsageReportHandler {
     private static final int MAX_USERS_A_BATCH = 1_000;

@@ -10,15 +10,15 @@ import dev.covey.wire.v1.UserItem;
 /**
  * The data about a user that assignments and traffic accounting need.
  *
- * @param specRevision of the row it was made from
+ * @param specRevision the revision of the user's specification row
  * @param credential the secret that its credentials are derived from; empty if it cannot be opened
  * @param keyVersion changes with that secret
  * @param expiresAtMillis cluster time; 0 for never
  * @param addressLimit 0 for none
- * @param allowed whether nodes are told of it
+ * @param allowed whether the user is sent to the workers
  * @param limit in weighted bytes of the counter, offset included; 0 for none
  * @param owner id of the administrator whose quota its traffic counts for; empty for none
- * @param hash of its item
+ * @param hash the hash of the user's assignment item
  */
 @Copyable
 record UserAssignment(

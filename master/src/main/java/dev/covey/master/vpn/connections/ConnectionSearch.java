@@ -28,7 +28,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Puts one question to the logs of several inbounds. It does not trust the answers. Blocks; for one thread. */
+/**
+ * Runs one query against the connection logs of several inbounds. It treats the workers' answers as untrusted. Blocks;
+ * for one thread.
+ */
 final class ConnectionSearch {
 
     private static final int MAX_MATCHES = 200;

@@ -16,8 +16,9 @@ import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /**
- * Gives the places of each user's address limit to the addresses that any worker reports first. It stores nothing: a
- * new active master learns them from the next heartbeats. For the dispatcher's thread.
+ * Enforces each user's address limit across all workers. The addresses that are reported first are admitted, up to the
+ * limit. The arbiter stores nothing: a new active master learns the addresses from the next heartbeats. For the
+ * dispatcher's thread.
  */
 public final class AddressArbiter implements DispatchFeature {
     /** An address that no worker has reported for this long loses its place. */

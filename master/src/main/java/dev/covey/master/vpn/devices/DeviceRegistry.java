@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the devices that fetch subscriptions, on any master. A known device waits for nothing. For a new one the
- * active master decides, so two cannot take the last place. Thread-safe; blocks for a bounded time.
+ * Records the devices that fetch subscriptions, on any master. A request from a known device does not wait. The active
+ * master decides whether to admit a new device, so two devices cannot both take a user's last free slot. Thread-safe;
+ * blocks for a bounded time.
  */
 public final class DeviceRegistry {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceRegistry.class);

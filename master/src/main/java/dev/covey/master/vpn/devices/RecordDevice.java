@@ -12,10 +12,11 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 
 /**
- * Adds a device if its user has room for it, or notes that a known one is still in use.
+ * Adds a device if its user is below the device limit, or records that a known device is still in use.
  *
- * @param user an id
- * @param subscriptionHash the user's when the device asked, so that a revoked link takes no place
+ * @param user the user's id
+ * @param subscriptionHash the user's subscription hash at the time of the request, so that a revoked subscription URL
+ *     cannot add a device
  */
 public record RecordDevice(String user, String subscriptionHash, DeviceInfo device) {
     Command command() {

@@ -1,6 +1,6 @@
 /**
  * Limits the devices that fetch a user's subscription, and the addresses from which a user connects at once (decision
- * 72). What a refused app sees is left to {@code subscription}, and closing connections to the agent.
+ * 72). The package {@code subscription} decides what a refused app sees, and the agent closes the connections.
  */
 @NullMarked
 package dev.covey.master.vpn.devices;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A user as another panel has them. The name in the path is used only if the user is new.
+ * A user to import from another panel. The name in the path is used only if the user is new.
  *
  * @param panel The panel's name or id.
  * @param id Identifies the user in the panel, in every import.

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Records when a user last came by an imported subscription URL or with an imported secret. */
+/** Records when a user last fetched an imported subscription URL or connected with an imported secret. */
 public enum ImportedUse {
     LINK,
     SECRET;

@@ -18,7 +18,7 @@ import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
 import java.util.function.UnaryOperator;
 
-/** The writes that import users from another panel, and that retire what they keep from it. */
+/** The writes that import users from another panel, and that retire their imported subscription URLs and secrets. */
 public final class ImportedUserWrites {
     private static final String IMPORT = "import";
 

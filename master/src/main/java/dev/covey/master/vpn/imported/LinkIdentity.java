@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a user's imported subscription URLs name them. Texts are compared exactly.
+ * The values that identify a user in imported subscription URLs. Texts are compared exactly.
  *
  * @param token The token, if the panel stored it.
  * @param name The name in signed tokens.
@@ -45,7 +45,7 @@ public record LinkIdentity(
                 .orElse(NONE);
     }
 
-    /** Leaves out what no link of a program holds. */
+    /** Drops the fields that the subscription URLs of this panel software never contain. */
     LinkIdentity usedBy(PanelSpec.Software software) {
         return new LinkIdentity(
                 token,

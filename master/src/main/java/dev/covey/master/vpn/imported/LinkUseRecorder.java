@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records on any master that a user came by an imported subscription URL. If that fails, the next request does it.
- * Thread-safe.
+ * Records, on any master, that a user has fetched an imported subscription URL. If the write fails, the user's next
+ * request tries again. Thread-safe.
  */
 public final class LinkUseRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(LinkUseRecorder.class);

@@ -10,9 +10,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The token of an imported subscription URL, with the id of the panel whose URL it came to. As {@link #text} it takes
- * the place of a subscription token, so that imported subscription URLs take the same way through a node as Covey's
- * own.
+ * The token of an imported subscription URL, with the id of the panel that the requested URL belongs to. Its
+ * {@link #text} is used in place of a subscription token, so a node handles imported subscription URLs with the same
+ * code as Covey's own.
  */
 public record OldToken(String panel, String token) {
     /** Reads the result of {@link #text}; empty for Covey's own tokens. */
@@ -27,7 +27,7 @@ public record OldToken(String panel, String token) {
     }
 
     /**
-     * Returns the user whom the panel would have served, unless the link was revoked or retired since.
+     * Returns the user whom the panel would have served, unless the subscription URL was revoked or retired since.
      *
      * @throws dev.covey.model.ProblemException if a secret cannot be unsealed
      */

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds a panel's users by their id in the panel, their links and their secrets. Rows are named by keyed digests,
- * because a panel's tokens and passwords can be short. Entries stay until the panel is deleted, so callers check what
- * they find against the user. For one thread.
+ * Finds a panel's users by their id in the panel, their imported subscription URLs and their secrets. Rows are named by
+ * keyed digests, because a panel's tokens and passwords can be short. Entries stay until the panel is deleted, so
+ * callers check what they find against the user. For one thread.
  */
 final class PanelIndex {
     private static final int DIGEST_BYTES = 12;

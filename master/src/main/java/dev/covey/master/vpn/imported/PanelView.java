@@ -16,13 +16,13 @@ import java.util.Optional;
  *
  * @param enabled Whether nodes answer the imported subscription URLs.
  * @param urls The addresses of the imported subscription URLs, without the token.
- * @param nodes The names of the nodes that answer them.
- * @param certificateExpiresAt From then on, or without a certificate, each node shows its own.
+ * @param nodes The names of the nodes that serve those URLs.
+ * @param certificateExpiresAt From then on, or without a certificate, each node presents its own.
  * @param users The number of imported users.
- * @param links Those whose imported subscription URLs work.
- * @param linksInUse Those of them who fetched one in the last seven days.
- * @param secrets Those who have imported secrets.
- * @param secretsInUse Those of them who had traffic with one in the last seven days.
+ * @param links Users whose imported subscription URLs work.
+ * @param linksInUse Users who fetched such a URL in the last seven days.
+ * @param secrets Users who have imported secrets.
+ * @param secretsInUse Users who had traffic with such a secret in the last seven days.
  */
 public record PanelView(
         @JsonUnwrapped ResourceHeader header,

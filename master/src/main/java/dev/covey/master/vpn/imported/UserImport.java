@@ -37,7 +37,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Plans the import of one user. Settings go through the kind's own writes, so all their rules apply. Single-use. */
+/**
+ * Plans the import of one user. The settings are written by the same code as any other change to a user, so the same
+ * rules apply. Single-use.
+ */
 final class UserImport {
     private static final int DIGEST_LENGTH = 7;
 

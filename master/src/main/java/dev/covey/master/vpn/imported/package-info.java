@@ -1,7 +1,7 @@
 /**
  * Users who came from another VPN panel: their import, the secrets that they keep, and the tokens of their imported
- * subscription URLs (decision 73). Reading a panel's database is left to clients, and answering links to
- * {@code subscription}.
+ * subscription URLs (decision 73). API clients read the panel's database, and the package {@code subscription} serves
+ * the URLs.
  */
 @NullMarked
 package dev.covey.master.vpn.imported;

@@ -13,7 +13,9 @@ import dev.covey.model.vpn.InboundSpec;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.IdGenerator;
 
-/** Gives each hop of a new or changed inbound its port and key. A worker that stays in the chain keeps them. */
+/**
+ * Gives each hop of a new or changed inbound its port and key. A worker that stays in the chain keeps its port and key.
+ */
 record HopPlanner(StoreSealer seals) {
 
     InboundSpec complete(InboundSpec spec, ResourceChange change) {

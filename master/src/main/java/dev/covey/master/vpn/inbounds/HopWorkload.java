@@ -10,7 +10,9 @@ import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the operations on a node do to the chains of which it is a later hop. */
+/**
+ * Describes how operations on a node, such as a drain, affect the chains in which the node is a hop after the entry.
+ */
 public record HopWorkload() implements WorkloadKind {
     @Override
     public String title() {

@@ -39,8 +39,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Assigns inbounds to their workers. Each is tagged with its route, which selects the worker's users. Later hops get no
- * users.
+ * Assigns inbounds to their workers. Each assignment is tagged with the inbound's route, which selects the users that
+ * the worker receives. The hops after a chain's entry receive no users.
  */
 public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddress>> nodeAddresses)
         implements AssignmentSource {
@@ -67,7 +67,8 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
 
     private static PlacedItem withImportedUrls(PlacedItem placed, Resources resources) {
         Item.Builder item = placed.item().toBuilder();
-        // The sites behind an inbound pass imported subscription URLs on themselves, after their own names.
+        // The sites behind an inbound forward requests for imported subscription URLs themselves, after they have
+        // matched their own names.
         ImportedUrlPlanner.relay(resources, placed.node(), item.getInbound().getPort())
                 .filter(_ -> item.getInbound().getLocalPort() != SharedPorts.RELAY)
                 .ifPresent(item.getInboundBuilder()::setImportedUrls);

@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Orders an inbound's certificate. Its worker answers on port 80 only meanwhile. An interrupted order starts over. */
+/**
+ * Orders an inbound's certificate. The inbound's worker answers ACME challenges on port 80 only while the order runs.
+ * An interrupted order starts over.
+ */
 public record InboundCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock) implements OperationJob {
 
     private static final String CHECK = "Check the names";

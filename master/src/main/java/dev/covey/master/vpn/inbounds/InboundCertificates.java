@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What an inbound's certificate means for its status. */
+/** Adjusts an inbound's status for the state of its certificate, such as an expired one. */
 final class InboundCertificates {
 
     /** Renewals start much earlier, so by then they have failed, or the certificate is the operator's own. */

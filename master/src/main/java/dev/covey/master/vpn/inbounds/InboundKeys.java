@@ -31,7 +31,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Moves keys and certificates from a request into an inbound's specification. Inbounds that share a handshake have the
- * same ones: a newcomer takes them over, and a change applies to all.
+ * same keys and certificates. An inbound that joins such a group takes them over, and a change applies to the whole
+ * group.
  */
 record InboundKeys(StoreSealer seals) {
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the operations on a node do to the inbounds that users connect to there.
+ * Describes how operations on a node, such as a drain, affect the inbounds that users connect to on that node.
  *
  * @param metrics says how many users are connected
  */

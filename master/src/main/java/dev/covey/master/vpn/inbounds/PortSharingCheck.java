@@ -57,7 +57,9 @@ public final class PortSharingCheck {
         }
     }
 
-    /** Refuses to take away the last inbound that passes visitors on to sites while others keep their port. */
+    /**
+     * Refuses to remove the last inbound that forwards visitors to the sites while other inbounds still use its port.
+     */
     static void mayLeave(Resource<InboundSpec, InboundStatus> inbound, Resources resources) {
         if (!inbound.spec().settings().ownSite()) {
             return;
@@ -114,7 +116,10 @@ public final class PortSharingCheck {
                 inbound.proxyProtocol());
     }
 
-    /** The core recognises VLESS, Trojan and the path of an HTTP/1.1 request. One more way can have all the rest. */
+    /**
+     * The core recognises VLESS, Trojan and the path of an HTTP/1.1 request. One further protocol and transport can
+     * receive all other connections.
+     */
     private static String firstBytes(ProtocolStack stack) {
         if (stack.overTcp(ProtocolStack.Protocol.VLESS) || stack.overTcp(ProtocolStack.Protocol.TROJAN)) {
             return stack.protocol().name();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Chooses the parts of a way that a request to create an inbound leaves out. */
+/** Chooses defaults for the protocol, transport and security layer when a request to create an inbound omits them. */
 public record ProtocolDefaults(
         Optional<ProtocolStack.Protocol> protocol,
         Optional<ProtocolStack.Transport> transport,

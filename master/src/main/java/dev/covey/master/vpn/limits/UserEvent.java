@@ -5,7 +5,7 @@ import dev.covey.model.cluster.EventSpec;
 import java.time.Duration;
 import java.util.Locale;
 
-/** What the webhook learns about a user. */
+/** The events about a user that are sent to webhooks. */
 enum UserEvent {
     FIRST_CONNECTED("has connected for the first time"),
     NEAR_LIMIT("has used 80 % of the data limit"),

@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Confines a reseller's writes to their own users and their quota. It checks what a write does, whatever its verb. */
+/**
+ * Confines a reseller's writes to their own users and their quota. The check looks at the effect of a write, regardless
+ * of which action made it.
+ */
 public final class UserOwnership {
 
     private UserOwnership() {}

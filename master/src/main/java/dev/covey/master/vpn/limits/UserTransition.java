@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What time, traffic and their plan make of a user. It depends only on stored rows, so a new active master catches up
- * on what was due in between, and repeats nothing.
+ * The change to a user that results from the current time, their traffic and their plan. It depends only on stored
+ * rows. A new active master therefore catches up on changes that fell due during the failover, and repeats none.
  *
  * @param events what the webhook is told; none unless it wants users' events
  * @param limitedByOwner whether only the owner's quota stops the user, which has an event of its own

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides on which of a node's listeners each URL of the imported panels is answered. */
+/** Decides which of a node's listeners serves each URL of the imported panels. */
 public record ImportedUrlPlanner(Resources resources, Resource<NodeSpec, NodeStatus> node) {
     /** The prefixes of the rows that a plan depends on. */
     public static final List<String> INPUTS = Stream.of(
@@ -42,7 +42,7 @@ public record ImportedUrlPlanner(Resources resources, Resource<NodeSpec, NodeSta
             .map(Key::specPrefix)
             .toList();
 
-    /** The kinds whose listeners can answer imported subscription URLs or pass them on. */
+    /** The kinds whose listeners can answer imported subscription URLs or forward requests for them. */
     private static final List<Type<?, ?>> LISTENERS =
             List.of(CoreKinds.NODE, CoreKinds.OWN_CLUSTER, VpnKinds.INBOUND, ElasticKinds.LOAD_BALANCER);
 
@@ -61,7 +61,7 @@ public record ImportedUrlPlanner(Resources resources, Resource<NodeSpec, NodeSta
                 .toList();
     }
 
-    /** Returns what the inbound or the sites on a port of a node must pass on, if anything. */
+    /** Returns the imported subscription URLs that the inbound or the sites on a node's port must forward, if any. */
     public static Optional<LinkRelayItem> relay(Resources resources, String node, int port) {
         return resources
                 .get(CoreKinds.NODE, node)

@@ -8,7 +8,10 @@ import dev.covey.wire.v1.PanelItem;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Supplies the panels whose links a master answers, from its own copy of the store. For one thread at a time. */
+/**
+ * Supplies the panels whose imported subscription URLs a master serves, from the master's own copy of the store. For
+ * one thread at a time.
+ */
 public final class LocalPanels implements Supplier<List<PanelItem>> {
     private final Supplier<Resources> local;
     private final String self;

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Sends the nodes what they need to answer subscription links as workers. With the default settings it sends nothing.
- * For one thread.
+ * Sends the nodes what they need to serve subscription URLs as workers. With the default settings it sends nothing. For
+ * one thread.
  */
 public final class SubscriptionAssigner implements DispatchFeature {
 
@@ -89,7 +89,7 @@ public final class SubscriptionAssigner implements DispatchFeature {
         assigned = items;
     }
 
-    /** Returns the imported subscription URLs that inbounds and sites pass on, each with its node. */
+    /** Returns the imported subscription URLs that inbounds and sites forward, each with its node. */
     private static List<String> relayed(Map<String, SubscriptionsItem> items) {
         return items.entrySet().stream()
                 .flatMap(item -> item.getValue().getPanelsList().stream()

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One round of probes: who is asked what, and what the answers show. Only full probes count towards a verdict; quick
- * checks decide which inbounds get them in the next round. For one thread.
+ * One round of probes: which worker probes which inbound, and what the results show. Only full probes count towards a
+ * verdict. Quick checks decide which inbounds get full probes in the next round. For one thread.
  */
 public final class InboundProbeRound {
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param generation the generation of the specification it is about
  * @param active whether it serves
- * @param why one sentence if it does not
+ * @param why the reason in one sentence, if the inbound does not serve
  */
 public record ObservedInbound(String node, long generation, boolean active, String why) {
     /** The prefix of all these rows. */

@@ -30,8 +30,8 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives each inbound of a route a second way in. It creates one inbound in each transaction, by the rules of
- * {@code inbounds}, so a repeated request adds only what is missing.
+ * Gives each inbound of a route a fallback: a second inbound with another protocol and transport. It creates one
+ * inbound in each transaction, by the rules of {@code inbounds}, so a repeated request adds only what is missing.
  */
 public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) {
 
@@ -43,7 +43,7 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
             false);
 
     /**
-     * The second way.
+     * The fallback's protocol and transport.
      *
      * @param protocol Its protocol: vless (the default), trojan or shadowsocks.
      * @param transport Its transport. The default is grpc for VLESS, otherwise tcp.
@@ -106,7 +106,10 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
                 && one.stack().title().equals(other.stack().title());
     }
 
-    /** Everything but the way is copied, so that the fallback leaves at the same place under the same rules. */
+    /**
+     * Copies everything but the protocol and transport, so that the fallback's traffic exits at the same place under
+     * the same rules.
+     */
     private static InboundSettings settings(
             AddFallbackRequest request, Resource<InboundSpec, InboundStatus> original, Resources resources) {
         InboundSettings first = original.spec().settings();

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Serves the graph that the console's map draws: nodes, their inbounds, and the routes of those. */
+/** Serves the graph that the console's map draws: nodes, their inbounds, and the routes of those inbounds. */
 public record TopologyEndpoint(CommandExecutor executor) {
     /** Returns the endpoint. */
     public ApiEndpoint endpoint() {

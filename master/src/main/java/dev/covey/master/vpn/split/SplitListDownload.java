@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 
 /**
  * Downloads all sources of a split list. The result is a {@link DownloadedList} in JSON. If one source fails, the whole
- * download does, because a part of a list would send traffic the wrong way.
+ * download fails, because an incomplete list would misroute traffic.
  */
 public record SplitListDownload(String id, String row, List<String> urls) implements Effect {
 

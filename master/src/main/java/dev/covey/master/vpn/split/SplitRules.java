@@ -4,8 +4,8 @@ import dev.covey.model.vpn.SplitMode;
 import java.util.List;
 
 /**
- * What one configuration of an app must do. The allowed networks go through the VPN, then the local network goes past
- * it, and then the mode decides.
+ * The split tunnelling rules for one configuration of an app, in order of precedence. First, the allowed networks go
+ * through the VPN. Second, the local network bypasses the VPN. The mode decides for all other destinations.
  *
  * @param listed the destinations of the mode; none if it uses no list
  */

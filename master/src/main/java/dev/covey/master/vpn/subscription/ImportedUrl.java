@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a request by another panel's link differs from one by Covey's own.
+ * The extra data of a request to an imported subscription URL, which a request to one of Covey's own URLs lacks.
  *
- * @param url the link without its suffix; secret
+ * @param url the subscription URL without its suffix; secret
  * @param document what is served in place of a profile
  */
 public record ImportedUrl(String url, Optional<PanelDocument> document) {
-    /** Users learn their new link only once the cluster has published an address for it. */
+    /** Users learn their new subscription URL only once the cluster has published an address for it. */
     ProfileUrls shown(ProfileUrls own) {
         return own.stable() ? own : new ProfileUrls(url, false, List.of());
     }

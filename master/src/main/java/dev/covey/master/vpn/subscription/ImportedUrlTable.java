@@ -33,7 +33,7 @@ public final class ImportedUrlTable {
     /**
      * Returns the certificate of the panel that has a host, unless it has expired.
      *
-     * @param serverName empty for a client that dials an IP address
+     * @param serverName empty for a client that connects to an IP address
      */
     public Optional<TlsCredentials> certificate(String serverName) {
         return addresses.stream()

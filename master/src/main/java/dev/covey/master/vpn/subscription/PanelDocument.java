@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The JSON documents that other panels serve below a link, with the fields that Covey has values for. */
+/** The JSON documents that other panels serve below a subscription URL, with the fields that Covey has values for. */
 public enum PanelDocument {
     /** The account, as Marzban and PasarGuard describe it. */
     INFO,

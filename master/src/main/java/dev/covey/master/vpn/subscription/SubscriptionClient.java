@@ -7,7 +7,7 @@ import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import java.util.Optional;
 
 /**
- * Who fetches a subscription.
+ * The app or browser that fetches a subscription.
  *
  * @param page whether it gets the web page
  * @param device absent unless it sent an id and gets an app's format

@@ -4,7 +4,7 @@ import dev.covey.master.vpn.devices.DeviceInfo;
 import java.util.Optional;
 
 /**
- * What somebody asks for under {@code /sub/TOKEN}; nothing of it is trusted.
+ * A request for a path under {@code /sub/TOKEN}. All its fields are untrusted.
  *
  * @param format the query parameter
  * @param accept the header
@@ -24,7 +24,7 @@ public record SubscriptionRequest(
         Optional<ImportedUrl> importedUrl,
         Optional<String> route) {
 
-    /** A request by one of Covey's own links. */
+    /** A request to one of Covey's own subscription URLs. */
     public SubscriptionRequest(
             String token,
             Optional<String> format,

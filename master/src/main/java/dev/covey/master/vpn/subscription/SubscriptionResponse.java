@@ -32,7 +32,7 @@ public record SubscriptionResponse(int status, Map<String, String> headers, byte
         return bare(404);
     }
 
-    /** Returns a status without headers or text, for a client that has shown no valid token. */
+    /** Returns a status without headers or text, for a client that has presented no valid token. */
     public static SubscriptionResponse bare(int status) {
         return new SubscriptionResponse(status, Map.of(), new byte[0]);
     }

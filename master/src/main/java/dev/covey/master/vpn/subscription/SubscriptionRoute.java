@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recognizes and answers subscription links on any node, including the imported subscription URLs of imported panels.
- * Without a valid token a client gets only a status. Never throws. Thread-safe.
+ * Recognizes and serves subscription URLs on any node, including imported subscription URLs. Without a valid token a
+ * client gets only a status. Never throws. Thread-safe.
  *
  * @param publishedPaths the paths of the cluster's subscription URLs
  */
@@ -29,7 +29,10 @@ public record SubscriptionRoute(
 
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionRoute.class);
 
-    /** Answers on the node's usual HTTPS port, where earlier links stay valid; empty if the request is no link. */
+    /**
+     * Answers on the node's usual HTTPS port, where earlier subscription URLs stay valid. Returns empty if the request
+     * is not for a subscription URL.
+     */
     public Optional<ApiResponse> onHttpsPort(ApiRequest request) {
         // Where tokens are at the root, each of the node's own pages looks like one.
         return importedUrl(request, each -> each.listener() == PanelUrlItem.Listener.HTTPS)
@@ -37,7 +40,7 @@ public record SubscriptionRoute(
                 .or(() -> answer(request, true));
     }
 
-    /** Answers on the subscription port, where everything but a published link is a bare 404. */
+    /** Answers on the subscription port, where everything but a published subscription URL is a bare 404. */
     public ApiResponse onOwnPort(ApiRequest request) {
         return answer(request, false)
                 .filter(response -> response.status() != 404)

@@ -106,7 +106,7 @@ public final class SubscriptionService {
     }
 
     /**
-     * The links of a user, for administrators: also those of a user who may not use them now.
+     * Returns a user's subscription URL and share links for administrators, even if the user may not use them now.
      *
      * @throws ProblemException if the user's secrets cannot be opened
      */
@@ -204,7 +204,10 @@ public final class SubscriptionService {
 
     private record Line(String route, String inbound, ProfileEntry.Server server) {}
 
-    /** Returns, for each allowed route, an entry for each address of one live inbound of each way. */
+    /**
+     * Returns the server entries of the allowed routes. For each protocol and transport of a route, one live inbound is
+     * chosen, and each of its addresses gets an entry.
+     */
     private List<Line> lines(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user) {
         UserSpec spec = user.spec();
         String secret = unsealer.open(user.key().specRow(), spec.credential());

@@ -6,7 +6,7 @@ import java.util.List;
  * A VPN user's subscription URL and share links, all of which are secret.
  *
  * @param subscriptionUrl the URL that VPN apps poll
- * @param links one for each route that has a live inbound
+ * @param links the share links, one for each server entry of the user's subscription
  */
 public record UserLinks(String subscriptionUrl, List<Link> links) {
 
@@ -23,14 +23,14 @@ public record UserLinks(String subscriptionUrl, List<Link> links) {
      */
     public record Link(String route, String name, String link) {
 
-        /** Omits the secret link. */
+        /** Omits the share link, which is secret. */
         @Override
         public String toString() {
             return "Link[" + route + ", " + name + "]";
         }
     }
 
-    /** Shows only the number of links. */
+    /** Shows only the number of share links. */
     @Override
     public String toString() {
         return "UserLinks[" + links.size() + "]";

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The endpoints of {@link ImportUploads}, which a master without the importer lacks. Thread-safe. */
+/** The endpoints of {@link ImportUploads}. A master without the importer does not serve them. Thread-safe. */
 public record ImportUploadEndpoints(CommandExecutor executor, Optional<ImportUploads> importer) {
     private static final String TAG = "imports";
     private static final String PATH = ApiEndpoint.SELF + "/imports/{upload}";

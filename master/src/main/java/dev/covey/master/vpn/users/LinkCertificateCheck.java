@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tells from the cluster's state whether apps will refuse a link's certificate. It does not connect, because a master
- * often cannot reach its own public address.
+ * Tells from the cluster's state whether apps will refuse the certificate of a subscription URL. It does not connect,
+ * because a master often cannot reach its own public address.
  */
 final class LinkCertificateCheck {
 
     private LinkCertificateCheck() {}
 
-    /** Returns why apps will refuse the link; empty if nothing says so. */
+    /** Returns why apps will refuse the subscription URL; empty if there is no sign that they will. */
     static Optional<String> warning(Resources resources, String link, Instant now) {
         String host = link.replaceFirst("^https://\\[?([^/\\]]*?)]?(:[0-9]+)?/.*", "$1");
         List<String> named = resources.list(CoreKinds.NODE).stream()

@@ -23,7 +23,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** REST endpoints for the links of VPN users and QR codes. */
+/** REST endpoints for the subscription URLs, share links and QR codes of VPN users. */
 public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService subscriptions, InstantSource time) {
 
     private static final String TAG = "users";
@@ -34,7 +34,7 @@ public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService su
             "revision", "The user's revision. It is ignored, but makes a browser load the image again.");
 
     /**
-     * A user's links.
+     * A user's subscription URL and share links.
      *
      * @param certificateWarning Why most apps will refuse the subscription URL, if they will.
      */

@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** The actions that add time or data to what a user has. They leave alone a user who has no such limit. */
+/**
+ * The actions that add time or data to a user's expiry date or data limit. They do not change a user who has no such
+ * limit.
+ */
 final class UserTopUps {
 
     static final Verb EXTEND = new Verb(

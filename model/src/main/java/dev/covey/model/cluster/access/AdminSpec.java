@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * @param mustChangePassword true until an assigned password has been changed
  * @param totp the second factor, if one is set up
  * @param oidc present if they log in through the OpenID provider, and then only in that way
- * @param quota what they may hand out as a reseller, if that is limited
+ * @param quota how many users and how much data they may allocate as a reseller, if that is limited
  */
 @Copyable
 public record AdminSpec(

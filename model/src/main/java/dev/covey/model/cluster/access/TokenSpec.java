@@ -8,7 +8,8 @@ import java.util.Optional;
  * An API token.
  *
  * @param tokenHash hex SHA-256 of the token
- * @param owner id of the administrator whose role limits it and with whom it ends; empty if root created it
+ * @param owner id of the administrator whose role limits the token, and whose account it does not outlive; empty if
+ *     root created it
  * @param expiresAt cluster time; absent for never
  */
 public record TokenSpec(

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param uses how many machines may join with it, 1-1000
  * @param cidr allowed source addresses; empty for any
  * @param admission whether an administrator must approve each machine
- * @param owner id of the administrator with whom it ends; empty for none
+ * @param owner id of the administrator whose account the join string does not outlive; empty for none
  * @param purposes of the nodes that join with it
  */
 public record JoinStringSpec(

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One of up to eight network connections at which other nodes can reach a node.
+ * A network link: one of up to eight addresses at which other nodes can reach a node.
  *
  * @param number 0-7
  * @param address the advertised address
@@ -25,10 +25,10 @@ import java.util.stream.Stream;
 public record NodeLink(int number, String address, int priority, Optional<String> local, Optional<String> ipv6)
         implements NodeLinkBuilder.With {
 
-    /** The highest link number. */
+    /** The highest number of a network link. */
     public static final int LAST = 7;
 
-    /** Sorts the preferred link first. */
+    /** Sorts the preferred network link first. */
     public static final Comparator<NodeLink> BEST_FIRST =
             Comparator.comparingInt(NodeLink::priority).reversed().thenComparingInt(NodeLink::number);
 
@@ -45,7 +45,7 @@ public record NodeLink(int number, String address, int priority, Optional<String
         ipv6.ifPresent(host -> FieldChecks.that(HostLiterals.isIpv6(host), field + ".ipv6", "an IPv6 address", host));
     }
 
-    /** Creates a link with a single address. */
+    /** Creates a network link with a single address. */
     public NodeLink(int number, String address, int priority) {
         this(number, address, priority, Optional.empty(), Optional.empty());
     }
@@ -72,7 +72,7 @@ public record NodeLink(int number, String address, int priority, Optional<String
                 Optional.ofNullable(settings.get("ipv6")));
     }
 
-    /** Returns the command-line option that {@link #parse} reads as this link. */
+    /** Returns the command-line option that {@link #parse} reads as this network link. */
     public String option() {
         return "--link%d %s".formatted(number, address)
                 + local.map(",local="::concat).orElse("")

@@ -131,17 +131,17 @@ public record NodeSpec(
         return worker() && purposes.contains(purpose);
     }
 
-    /** The link with the highest priority; ties go to the lowest number. */
+    /** The network link with the highest priority; ties go to the lowest number. */
     public NodeLink bestLink() {
         return links.stream().min(NodeLink.BEST_FIRST).orElseThrow();
     }
 
-    /** The advertised address of the best link. */
+    /** The advertised address of the best network link. */
     public String address() {
         return bestLink().address();
     }
 
-    /** The public address and all addresses of all links. */
+    /** The public address and all addresses of all network links. */
     public List<String> hosts() {
         return Stream.concat(Stream.of(publicAddress), links.stream().flatMap(link -> link.hosts().stream()))
                 .distinct()
@@ -172,7 +172,7 @@ public record NodeSpec(
         return withStandInSeconds(Optional.of(seconds).filter(s -> s != 0));
     }
 
-    /** Returns where other members of the database dial this node, best link first. */
+    /** Returns the addresses at which other members of the database connect to this node, best network link first. */
     public List<HostPort> peerAddresses() {
         return links.stream()
                 .sorted(NodeLink.BEST_FIRST)

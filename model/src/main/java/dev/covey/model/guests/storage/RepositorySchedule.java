@@ -11,10 +11,11 @@ import java.util.function.UnaryOperator;
  * it.
  *
  * @param everyHours 0 for on demand only.
- * @param verifyEveryHours Between checks, which read all data; 0 for on demand only.
+ * @param verifyEveryHours Hours between checks, which read all data; 0 for on demand only.
  * @param instances Names; empty for all.
  * @param keepLast The newest backups of each instance.
- * @param keepHourly The last backup of each of so many hours that have one; likewise the others.
+ * @param keepHourly For how many hours with a backup to keep the last one. The daily, weekly and monthly rules work
+ *     alike.
  */
 @Copyable
 public record RepositorySchedule(

@@ -8,10 +8,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What this worker offers for one floating address, over all its load balancers that name the address.
+ * This worker's bid to hold one floating address. It combines all of the worker's load balancers that use the address.
  *
- * @param priority for VRRP. The worker that serves more clusters wins; among equals, the holder stays
- * @param ports the worker holds the address only while one of these is open
+ * @param priority the VRRP priority. The worker that serves more clusters wins. In a tie, the current holder keeps the
+ *     address
+ * @param ports the worker holds the address only while one of these ports is open
  * @param withdrawn whether all its load balancers are being drained
  * @param predecessor the IP address of a worker that still finishes connections; empty for none
  */

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the connections of a draining worker open after the floating address has left it.
  *
- * <p>That worker keeps the address on its loopback interface, as in LVS direct routing. The new holder passes it the
- * packets of connections that it does not know, instead of resetting them. Without nftables the address still moves.
- * Blocks; for one thread.
+ * <p>The draining worker keeps the address on its loopback interface, as in LVS direct routing. When the new holder
+ * receives a packet of an unknown connection, it forwards the packet to the draining worker instead of resetting the
+ * connection. Without nftables the address still moves, but open connections are not kept. Blocks; for one thread.
  */
 final class ConnectionHandover {
 

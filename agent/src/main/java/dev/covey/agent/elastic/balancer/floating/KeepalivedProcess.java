@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Starts, reloads and stops the keepalived of one floating address. It outlives the agent. Blocks; for one thread. */
+/**
+ * Starts, reloads and stops the keepalived of one floating address. The keepalived process outlives the agent. Blocks;
+ * for one thread.
+ */
 final class KeepalivedProcess {
 
     /** keepalived calls setgroups before it runs a script, and reports success if that fails. */
@@ -152,9 +155,9 @@ final class KeepalivedProcess {
     }
 
     /**
-     * A silent holder is replaced after four advertisement intervals. The group is not VRRP's usual one, where the
-     * router id could be a real router's. The repeated announcement repairs ARP caches after a partition, in which two
-     * workers held the address.
+     * An unresponsive holder is replaced after four advertisement intervals. The group is not VRRP's usual one, where
+     * the router id could be a real router's. The repeated announcement repairs ARP caches after a partition, in which
+     * two workers held the address.
      */
     private String config(String device, int priority) {
         return """

@@ -4,7 +4,10 @@ import dev.covey.wire.v1.BalancerItem;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The lines of a backend that say how long an instance or an open connection may stay silent. */
+/**
+ * Generates the timeout lines of an HAProxy backend. They limit how long an instance may take to respond, and how long
+ * an open connection may stay idle.
+ */
 final class BackendTimeouts {
 
     private BackendTimeouts() {}

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Computes the request and error rates of one load balancer. It reads the backend's own counters, because those of the
- * members lack the requests that found no member. One thread updates it; any thread may read it.
+ * Computes the request and error rates of one load balancer. It reads the backend's own counters, because the members'
+ * counters omit the requests for which no member was available. One thread updates it; any thread may read it.
  */
 final class BackendTraffic {
 

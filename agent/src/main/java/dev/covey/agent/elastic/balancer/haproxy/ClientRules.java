@@ -7,7 +7,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The rules that carry out a {@link ClientPolicy}. */
+/** Generates the HAProxy rules that enforce a {@link ClientPolicy}. */
 final class ClientRules {
 
     /** Counts the connections of each client, over all frontends. */

@@ -30,10 +30,10 @@ final class HaproxyConfig {
     }
 
     /**
-     * All of it.
+     * Returns the whole configuration.
      *
      * @param members only healthy ones: HAProxy uses them before their first check
-     * @param certificates the directory with those that are shown
+     * @param certificates the directory with the certificates that HAProxy presents
      */
     static String text(BalancerItem balancer, List<HaproxyRuntimeApi.Server> members, Path socket, Path certificates) {
         List<String> lines = new ArrayList<>(global(socket));

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has HAProxy carry out load balancers. Its processes outlive this object and the agent. */
+/** Runs load balancers with HAProxy. The HAProxy processes outlive this object and the agent. */
 public final class HaproxyDriver implements LoadBalancerDriver {
 
     /** The directory of the process on the shared ports, beside those that are named after load balancers. */

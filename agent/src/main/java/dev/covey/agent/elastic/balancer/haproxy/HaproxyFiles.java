@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * Everything that an HAProxy process reads when it starts.
  *
  * @param text the configuration file
- * @param maps the other files that it names, by file name
+ * @param maps the other files that the configuration refers to, by file name
  */
 record HaproxyFiles(String text, Map<String, String> maps, List<CertificateItem> certificates) {
 

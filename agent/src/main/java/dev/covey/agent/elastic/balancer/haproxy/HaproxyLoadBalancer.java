@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the members of one load balancer in an HAProxy backend, and runs the process if it is the load balancer's own.
- * Not thread-safe.
+ * Keeps the members of one load balancer up to date in an HAProxy backend. If the load balancer has an HAProxy process
+ * of its own, this class also runs that process. Not thread-safe.
  */
 final class HaproxyLoadBalancer implements AutoCloseable {
 

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Starts, reloads and stops one HAProxy. It keeps no state: the process tells which configuration it runs, so a new
- * agent adopts it by asking. Blocks; for one thread.
+ * Starts, reloads and stops one HAProxy. This class keeps no state. The process reports which configuration it runs, so
+ * a restarted agent can query the process and adopt it. Blocks; for one thread.
  */
 final class HaproxyProcess {
 

@@ -85,7 +85,7 @@ record HaproxyRuntimeApi(Path socket) {
 
     /** A field of {@code show info}; empty if no process listens. */
     Optional<String> info(String field) throws IOException {
-        // HAProxy owns the directory: a link there must not lead the agent to another socket.
+        // HAProxy owns the directory: a symlink there must not lead the agent to another socket.
         if (!Files.exists(socket) || Files.isSymbolicLink(socket)) {
             return Optional.empty();
         }

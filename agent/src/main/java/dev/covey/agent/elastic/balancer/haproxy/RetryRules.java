@@ -4,14 +4,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The backend rules that keep one request, or one client, from ending every member.
+ * Generates the backend rules that prevent one request, or one client, from crashing every member in turn.
  *
- * <p>A request is <em>lost</em> if a member accepted it and closed without an answer. It is <em>proven</em> if the same
- * method and URL have been answered before. Only a proven, safe request is retried, once, within a budget. An unproven
- * one that was lost may have caused the crash, so it is refused for a minute.
+ * <p>A request is <em>lost</em> if a member accepted it and closed the connection without a response. A request is
+ * <em>proven</em> if the same method and URL have been answered before. A lost request is retried only if it is proven
+ * and safe. It is retried once, within a retry budget. A lost request that is not proven may have caused the crash, so
+ * it is refused for a minute.
  *
- * <p>HAProxy 2.6 has one counter for failed connects and lost requests, and the former need many retries. But it runs
- * {@code tcp-response} rules anew for each connection that it establishes, and they can wait for the answer.
+ * <p>HAProxy 2.6 has a single retry counter for failed connection attempts and lost requests, and failed connection
+ * attempts need many retries. However, HAProxy runs the {@code tcp-response} rules again for each connection that it
+ * establishes, and those rules can wait for the response.
  */
 final class RetryRules {
 

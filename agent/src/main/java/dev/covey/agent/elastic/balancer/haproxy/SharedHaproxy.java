@@ -29,8 +29,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the HAProxy that serves all sites of a worker on the shared ports. A change of any site reloads it; the process
- * before keeps its connections for as long as they last. Blocks; for one thread, except {@link #balancers}.
+ * Runs the HAProxy that serves all sites of a worker on the shared ports. A change of any site reloads HAProxy. The
+ * previous process keeps serving its open connections until they end. Blocks; for one thread, except {@link
+ * #balancers}.
  */
 final class SharedHaproxy {
 

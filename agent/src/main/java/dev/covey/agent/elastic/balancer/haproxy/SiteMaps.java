@@ -89,7 +89,7 @@ final class SiteMaps {
                 .toInstant();
     }
 
-    /** The certificates that are shown. */
+    /** The certificates that HAProxy presents. */
     List<CertificateItem> certificates() {
         return List.copyOf(certificates.values());
     }

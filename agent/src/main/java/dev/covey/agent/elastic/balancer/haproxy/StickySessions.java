@@ -7,10 +7,12 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Keeps a browser on one member, by a cookie with the member's id. No load balancer has to remember a session.
+ * Keeps a browser on one member with a cookie that contains the member's id. No load balancer has to remember a
+ * session.
  *
- * <p>HAProxy's own {@code cookie} is not used: servers added at run time cannot have one in 2.6, and it keeps sending
- * sessions to a draining server until that is stopped under their requests.
+ * <p>HAProxy's own {@code cookie} directive is not used, for two reasons. In version 2.6, servers that are added at run
+ * time cannot have a cookie. The directive also keeps sending sessions to a draining server, which is then stopped in
+ * the middle of their requests.
  */
 final class StickySessions {
 

@@ -1,7 +1,9 @@
 /**
- * Drives HAProxy: one process for all sites on the shared ports, and one for each load balancer with ports of its own,
- * so that such a port, if it is taken or changed, concerns no other. Members come and go by its Runtime API (management
- * guide, section 9.3); a reload carries the healthy ones over in the configuration.
+ * Runs and configures HAProxy. One process serves all sites on the shared ports. Each load balancer with ports of its
+ * own gets a separate process, so that a port that is taken or changed affects no other load balancer.
+ *
+ * <p>Members are added and removed through HAProxy's Runtime API (management guide, section 9.3). For a reload, the
+ * healthy members are written into the configuration.
  */
 @NullMarked
 package dev.covey.agent.elastic.balancer.haproxy;

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Keeps two new peers from starting their handshakes at the same moment. Turning keepalives on starts one, and both
- * nodes get their assignments together. Handshakes that cross both fail, and WireGuard tries again only after five
- * seconds (REKEY-TIMEOUT, section 6.4 of its whitepaper). So the node with the higher key waits a moment; it cannot
- * stay silent, because it may be behind NAT. Not thread-safe.
+ * Prevents two new peers from starting their handshakes at the same moment. Turning keepalives on starts a handshake,
+ * and both nodes get their assignments at the same time. If two handshakes cross, both fail, and WireGuard tries again
+ * only after five seconds (REKEY-TIMEOUT, section 6.4 of its whitepaper). The node with the higher key therefore waits
+ * a moment. That node must still start a handshake eventually, because it may be behind NAT. Not thread-safe.
  */
 final class HandshakeOrder {
 

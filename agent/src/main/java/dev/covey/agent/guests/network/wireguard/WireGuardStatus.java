@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a tunnel device is set to at one moment.
+ * A snapshot of a tunnel device's settings and handshakes.
  *
  * @param publicKey in base64
  * @param addresses the addresses and networks that each peer may use, by its key

@@ -10,11 +10,11 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
- * The cluster's ACME account, in the row {@code a/acme-account}. Masters and load balancers answer its challenges from
- * the thumbprint alone, without being told of each (RFC 8555, 8.3).
+ * The cluster's ACME account, in the row {@code a/acme-account}. Masters and load balancers need only the thumbprint to
+ * answer the account's challenges, so they are not told about each challenge (RFC 8555, 8.3).
  *
- * @param key in PEM
- * @param thumbprint of its public half (RFC 7638)
+ * @param key the account's key, in PEM
+ * @param thumbprint the thumbprint of the public key (RFC 7638)
  */
 public record AcmeAccount(SealedSecret key, String thumbprint) {
 

@@ -37,7 +37,10 @@ public record ChallengeSelfCheck(Clock clock) {
         return true;
     }
 
-    /** A domain may lead to the private addresses of nodes. Whoever has named it learns only whether it has passed. */
+    /**
+     * A domain may resolve to the private addresses of nodes. The user who named the domain learns only whether the
+     * check passed.
+     */
     private static boolean isAnswered(String name, String thumbprint) {
         URI url = URI.create("http://%s/.well-known/acme-challenge/%s".formatted(name, TOKEN));
         try (OutboundResponse response =

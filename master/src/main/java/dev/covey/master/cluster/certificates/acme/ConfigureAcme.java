@@ -17,8 +17,8 @@ import java.util.OptionalLong;
 /**
  * Sets or clears the ACME service that issues the masters' public certificate.
  *
- * @param settings empty for none: masters show the cluster's own again
- * @param account is stored if the cluster has none yet
+ * @param settings empty to disable ACME; masters then present the certificate from the cluster CA again
+ * @param account the ACME account to store if the cluster has none yet
  * @param revision the expected revision, if any
  */
 public record ConfigureAcme(Optional<AcmeSettings> settings, Optional<AcmeAccount> account, OptionalLong revision)

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The certificate that an ACME service issued for the cluster, in the row {@code a/public-certificate}: all masters
- * show the same one.
+ * The certificate that an ACME service issued for the cluster, in the row {@code a/public-certificate}. All masters
+ * present this certificate.
  *
- * @param directory of the service
- * @param names that it was ordered for
+ * @param directory the directory URL of the ACME service
+ * @param names the DNS names that the certificate was ordered for
  * @param chain in PEM, the cluster's own certificate first
  * @param key of the certificate, in PEM
  */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Schedules orders of the masters' public certificate, for when it is due or their DNS names change. */
+/** Schedules an order of the masters' public certificate when renewal is due, or when the masters' DNS names change. */
 public final class PublicCertificateOrders implements RecurringOperation {
 
     @Override

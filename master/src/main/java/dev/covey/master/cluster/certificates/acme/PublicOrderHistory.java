@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 /**
  * The masters' public certificate and its past orders.
  *
- * @param settings where it comes from; empty if nobody has said
- * @param names that lead to masters, sorted; services issue certificates for no addresses
- * @param held what the masters show
- * @param attempts to get one
+ * @param settings the ACME settings; empty if ACME is not configured
+ * @param names the masters' DNS names, sorted; IP addresses are left out, because ACME services do not certify them
+ * @param held the certificate that the masters present
+ * @param attempts the operations that ordered a certificate
  */
 public record PublicOrderHistory(
         Optional<AcmeSettings> settings,

@@ -134,7 +134,7 @@ public final class AutomaticRules {
                 .toList();
     }
 
-    /** Whether load balancers lead to a published port of the single instance with an id. */
+    /** Whether load balancers forward traffic to a published port of the single instance with an id. */
     boolean isSite(String instance, FirewallSource.ForwardedPort port) {
         return balancers.stream()
                 .anyMatch(balancer -> balancer.target().equals(instance) && balancer.targetPort() == port.inside());

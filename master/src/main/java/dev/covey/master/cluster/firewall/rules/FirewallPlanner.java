@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Compares two rulesets of a node. It splits the ports at every boundary that a rule names and lists the rules that
- * apply to each piece, so the comparison is exact and not a sample.
+ * Compares two rulesets of a node. It splits the port range at every boundary that a rule names, and lists the rules
+ * that apply to each interval. The comparison is therefore exact, and not based on samples.
  */
 public final class FirewallPlanner {
     private static final int MAX_SHOWN_NETWORKS = 3;

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells the firewall what a product runs, so that the rules can filter it and the automatic rules keep it reachable.
- * Each default is the answer of a product that has nothing of that sort. Pure and thread-safe.
+ * Tells the firewall what a product runs, so that the rules can filter it and the automatic rules keep it reachable. By
+ * default, each method reports that the product runs nothing of that sort. Pure and thread-safe.
  */
 public interface FirewallSource {
-    /** A TCP port of a node that leads to a port of a workload. */
+    /** A TCP port of a node that is forwarded to a port of a workload. */
     record ForwardedPort(int outside, int inside) {}
 
     /**
@@ -48,7 +48,7 @@ public interface FirewallSource {
     /**
      * A load balancer on a node.
      *
-     * @param target the id of the group or the single workload that it leads to
+     * @param target the id of the group or the single workload that it forwards traffic to
      * @param targetPort the port inside the workloads
      * @param ports the ports on which it listens
      * @param memberPorts the ports of other nodes to which it connects

@@ -4,14 +4,16 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 
-/** Restricts the addresses that a joining machine can make a master dial, to prevent server-side request forgery. */
+/**
+ * Restricts the addresses that a joining machine can make a master connect to, to prevent server-side request forgery.
+ */
 final class DialBackAddressFilter {
 
     private DialBackAddressFilter() {}
 
     /**
-     * Returns whether an address may be dialed. This machine's addresses are allowed only for local callers. Link-local
-     * ones, such as the cloud metadata service (169.254.169.254), never are.
+     * Returns whether a master may connect to an address. This machine's addresses are allowed only for local callers.
+     * Link-local addresses, such as the cloud metadata service (169.254.169.254), are never allowed.
      *
      * @param origin the caller's address
      */

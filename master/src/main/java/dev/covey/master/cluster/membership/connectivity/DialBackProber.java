@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Checks that a joining machine is reachable by dialing its ports in parallel and asking it to prove its identity.
- * Reveals no response data. Blocks for 15 seconds at most. Thread-safe.
+ * Checks that a joining machine is reachable. The prober connects to the machine's ports in parallel, and asks the
+ * machine to prove its identity. Reveals no response data. Blocks for 15 seconds at most. Thread-safe.
  */
 public final class DialBackProber {
 
@@ -44,7 +44,7 @@ public final class DialBackProber {
     /** The result for one target. */
     public record Finding(DialBackTarget aim, DialBackResult reached) {}
 
-    /** Creates a prober that dials on background tasks. */
+    /** Creates a prober that opens its connections on background tasks. */
     public DialBackProber(TaskRunner tasks, IdGenerator ids, Clock clock) {
         this.tasks = tasks;
         this.ids = ids;
@@ -53,7 +53,7 @@ public final class DialBackProber {
     }
 
     /**
-     * Dials all targets.
+     * Connects to all targets.
      *
      * @param joinString the authorizing join string, which is rate-limited
      * @param origin the source address of the request
@@ -118,7 +118,7 @@ public final class DialBackProber {
         }
     }
 
-    /** A peer that stays silent or disconnects counts as a different machine. */
+    /** A peer that does not respond or disconnects counts as a different machine. */
     private boolean proven(Socket socket, DialProof proof) {
         try {
             socket.setSoTimeout(ANSWER_MILLIS);

@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Limits dial-back checks per join string and minute. Tracks the most recently used strings. Thread-safe. */
+/**
+ * Limits how many reachability checks each join string may request in a minute. Tracks the most recently used join
+ * strings. Thread-safe.
+ */
 final class DialBackRateLimiter {
 
     static final int A_MINUTE = 20;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.membership.connectivity;
 
-/** The result of dialing back one port of a joining machine. */
+/** The result of connecting back to one port of a joining machine. */
 public enum DialBackResult {
     /** The joining machine answered. */
     YES,
@@ -8,6 +8,6 @@ public enum DialBackResult {
     SILENT,
     /** Another machine answered: it did not know the nonce. */
     ANOTHER,
-    /** Not dialed, because the address is not allowed. */
+    /** No connection was attempted, because the address is not allowed. */
     BARRED
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * An address and port of a joining machine that a master checks by dialing back.
+ * An address and port of a joining machine that a master checks by connecting to it.
  *
  * @param use what the port is for: {@code https}, {@code agents} or {@code raft}
  */

@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes the other masters and witnesses for a master. Callers share a round that is running or has just started, so
- * many requests cause few connections. Safe from any thread.
+ * Checks whether this master can reach the other masters and witnesses. Callers share a round of probes that is running
+ * or has just started, so many requests cause few connections. Safe from any thread.
  */
 public final class MemberProber {
 
@@ -28,10 +28,10 @@ public final class MemberProber {
     private @Nullable ProbeRound round;
     private long startedAt;
 
-    /** Tells which address of another member's link this machine uses. Must not block. */
+    /** Tells which address of another member's network link this machine uses. Must not block. */
     @FunctionalInterface
     public interface AddressChoice {
-        /** Returns one of the link's hosts. */
+        /** Returns one of the network link's hosts. */
         String host(String node, NodeLink link, NodePorts ports);
     }
 

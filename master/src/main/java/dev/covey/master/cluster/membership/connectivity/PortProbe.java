@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The result of trying to open a TCP connection to a node.
  *
- * @param node the id of the node that was dialled
+ * @param node the id of the node that was probed
  */
 public record PortProbe(String node, HostPort address, Result result) {
 

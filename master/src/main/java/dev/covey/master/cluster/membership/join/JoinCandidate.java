@@ -11,8 +11,8 @@ import java.util.Set;
  * A machine that wants to join, as it describes itself.
  *
  * @param id the id to assign
- * @param name empty for one made of its id
- * @param keyPin of the key whose possession it has shown
+ * @param name empty to derive a name from the id
+ * @param keyPin the pin of the key that the machine has proved it holds
  * @param defaultName whether nobody chose the name, so that it gets a suffix if it is taken
  */
 public record JoinCandidate(

@@ -86,7 +86,7 @@ public final class JoinCommandFormatter {
                 .toList();
     }
 
-    /** Returns each master's public address and best link, this master first, then the stable addresses. */
+    /** Returns each master's public address and best network link, this master first, then the stable addresses. */
     private List<HostPort> masters(Resources resources) {
         Stream<HostPort> now = resources.list(CoreKinds.NODE).stream()
                 .filter(n -> n.spec().master())

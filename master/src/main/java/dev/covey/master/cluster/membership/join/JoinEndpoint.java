@@ -136,7 +136,7 @@ public final class JoinEndpoint {
         throw new ProblemException(problem);
     }
 
-    /** Dials only machines with a valid join string, and only on the ports they will serve. */
+    /** Connects only to machines with a valid join string, and only on the ports they will serve. */
     private ApiResponse dial(ApiCall call) {
         ParsedJoinRequest request = request(call);
         var proof =
@@ -179,7 +179,7 @@ public final class JoinEndpoint {
                 HostLiterals.text(request.join().attempt().from()));
     }
 
-    /** Every node dials the masters; future voters also dial witnesses. None dials itself. */
+    /** Every node connects to the masters. Future voters also connect to witnesses. No node connects to itself. */
     private static boolean isDialled(NodeSpec node, ParsedJoinRequest request) {
         boolean votes = request.join().joiner().roles().stream().anyMatch(NodeRole::mayVote);
         return (node.master() || (votes && node.witness()))

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Adds a machine as a node and consumes one use of its join string in the same transaction. A machine that joined with
- * the same key but never reported rejoins as the same node.
+ * Adds a machine as a node and consumes one use of its join string in the same transaction. A machine that joined
+ * earlier with the same key, but never reported, rejoins as the same node.
  *
  * @param secretId id of the join string
  */

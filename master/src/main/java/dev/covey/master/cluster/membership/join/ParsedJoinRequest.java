@@ -25,8 +25,8 @@ import java.util.Optional;
  * The parsed request of a machine that wants to join.
  *
  * @param version its Covey version; empty if not sent
- * @param clockMillis its wall clock, since 1970
- * @param proof identifies it in a dial-back check, if it asks for one
+ * @param clockMillis its wall clock time, in milliseconds since 1970
+ * @param proof identifies the machine when a master connects back to it, if the machine asks for that check
  */
 record ParsedJoinRequest(
         SigningRequest signing,

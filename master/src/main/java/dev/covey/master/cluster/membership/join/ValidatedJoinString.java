@@ -21,8 +21,8 @@ import java.util.Optional;
 /**
  * A join string that has been validated for a joining machine.
  *
- * @param earlier the node from an interrupted earlier join by this machine, which never reported and may get its
- *     credentials again; or its worker in a restored cluster
+ * @param earlier the machine's existing node, which may get its credentials again. This is either a node whose join was
+ *     interrupted before it first reported, or a worker of a restored cluster.
  */
 record ValidatedJoinString(
         Resource<JoinStringSpec, JoinStringStatus> string, Optional<Resource<NodeSpec, NodeStatus>> earlier) {

@@ -158,8 +158,8 @@ public final class MasterEndpoints {
     /**
      * The database members and their quorum.
      *
-     * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
-     *     30000.
+     * @param electionTimeoutMillis How long the active master may be unresponsive before the others elect a new one:
+     *     500 to 30000.
      */
     public record MastersView(
             List<MasterStatus> items,

@@ -17,8 +17,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Demotes a master to worker. It hands over if active, leaves the Raft group, and deletes its database and master keys.
- * A worker is unchanged.
+ * Demotes a master to a worker. If the master is active, it first transfers leadership. It then leaves the Raft group,
+ * and deletes its database and master keys. A node that is already a worker is unchanged.
  *
  * @param node id or name
  * @param operation the id of the operation that asks for it; empty for none

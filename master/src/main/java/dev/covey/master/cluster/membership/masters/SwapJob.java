@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a master with a worker: a planned swap, or a stand-in for a lost master, which skips the leadership
- * transfer. Stages are idempotent, so the next active master can restart the job. A failure before the transfer is
- * rolled back.
+ * Replaces a master with a worker, either as a planned swap or as a stand-in for a lost master. A stand-in skips the
+ * leadership transfer. Stages are idempotent, so the next active master can restart the job. A failure before the
+ * transfer is rolled back.
  */
 public final class SwapJob implements OperationJob {
 

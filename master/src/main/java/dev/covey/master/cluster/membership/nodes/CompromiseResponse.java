@@ -8,7 +8,7 @@ import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 
-/** Deals with the secrets of a node that is removed because somebody else controls it. Thread-safe. */
+/** Handles the exposed secrets of a node that is removed because somebody else controls it. Thread-safe. */
 public interface CompromiseResponse {
 
     /** Returns sentences about what Covey will replace, and about what an administrator must. */

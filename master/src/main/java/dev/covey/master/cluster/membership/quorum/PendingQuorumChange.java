@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * The stored record of the membership change in progress.
  *
- * @param description what change
- * @param epoch under which it was last begun
- * @param attempt from 1
+ * @param description describes the change
+ * @param epoch the epoch in which the change was last started
+ * @param attempt the number of the attempt, starting at 1
  * @param retryAt cluster time; absent while the attempt is under way
  * @param error why the last attempt failed; empty if none has
  */

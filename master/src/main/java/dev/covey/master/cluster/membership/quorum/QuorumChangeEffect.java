@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies one change to the database's membership or leadership. Repeating it does no harm: what is so already
- * succeeds.
+ * Applies one change to the database's membership or leadership. The effect is idempotent: a change that has already
+ * been made succeeds.
  */
 public final class QuorumChangeEffect implements Effect {
 

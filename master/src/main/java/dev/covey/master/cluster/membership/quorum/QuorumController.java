@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Admits new masters to the database and removes old ones, following the nodes' roles. Its one key stands for the
- * group.
+ * Adds masters to the database's Raft group and removes them, according to the nodes' roles. Uses a single key for the
+ * whole group.
  */
 public final class QuorumController implements Controller {
     private static final String GROUP = "group";

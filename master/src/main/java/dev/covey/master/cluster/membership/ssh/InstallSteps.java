@@ -10,8 +10,8 @@ import java.util.Deque;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Installs Covey on one server and then runs the post-install action. Every step that changes the server leaves behind
- * how it is undone; when a later one fails, all are undone in reverse. Blocks; for one thread, used once.
+ * Installs Covey on one server and then runs the post-install action. Every step that changes the server records how to
+ * undo the change. If a later step fails, all changes are undone in reverse order. Blocks; for one thread, used once.
  */
 final class InstallSteps {
 

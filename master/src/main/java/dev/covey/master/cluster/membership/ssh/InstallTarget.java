@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /**
  * The server and settings for one installation.
  *
- * @param hostKey fingerprint that the server must show
+ * @param hostKey the fingerprint of the host key that the server must present
  * @param bundle the self-contained package, a gzipped tar archive of one folder {@code covey}
  * @param digest SHA-256 of the package, hex
  * @param version of Covey in the package

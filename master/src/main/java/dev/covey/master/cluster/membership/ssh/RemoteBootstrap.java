@@ -5,10 +5,11 @@ import dev.covey.model.json.Json;
 import java.time.Duration;
 
 /**
- * Creates a new cluster on a server and links it to this one. It needs nothing of this one then.
+ * Creates a new cluster on a server, and adds it to this console as a linked cluster. Afterwards, the new cluster does
+ * not depend on this cluster.
  *
- * @param host what users and this console dial
- * @param name of the cluster, and of the token that this console has there
+ * @param host the address that users and this console connect to
+ * @param name the name of the new cluster, and of the token that this console has there
  * @param console the name of the cluster that this console belongs to
  */
 record RemoteBootstrap(
@@ -24,7 +25,10 @@ record RemoteBootstrap(
     private static final Duration SHORT = Duration.ofSeconds(60);
     private static final Duration LONG = Duration.ofMinutes(5);
 
-    /** Checks nothing: the new cluster dials no one, and linking tests its reachability. */
+    /**
+     * Checks nothing: the new cluster connects to no other node, and adding it as a linked cluster tests its
+     * reachability.
+     */
     @Override
     public void check(RootShell root) {}
 

@@ -7,7 +7,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import java.util.List;
 
-/** Bootstraps a new cluster on a server over SSH and links it to this one. */
+/** Bootstraps a new cluster on a server over SSH, and adds it to this console as a linked cluster. */
 public final class RemoteBootstrapJob implements OperationJob {
 
     /** The type of these operations. */

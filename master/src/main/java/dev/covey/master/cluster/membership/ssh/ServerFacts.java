@@ -11,7 +11,7 @@ import java.util.Locale;
  * The operating system, memory and disk that a server reports before installation.
  *
  * @param freeMiB free space where the program and its data go
- * @param occupied true if a node lives there already
+ * @param occupied true if the server is already a node
  * @param systemd true if systemd runs there
  */
 record ServerFacts(

@@ -45,7 +45,7 @@ public final class SshConnector implements AutoCloseable {
         try (ClientSession session = connect(target, hostKey)) {
             session.auth().verify(LOGIN);
         } catch (IOException e) {
-            // Logging in without credentials fails; the key was shown before that.
+            // Logging in without credentials fails; the host key was presented before that.
             if (hostKey.seen == null) {
                 throw unreachable(target, e);
             }
@@ -53,7 +53,7 @@ public final class SshConnector implements AutoCloseable {
         return Objects.requireNonNull(hostKey.seen);
     }
 
-    /** Logs in to a server that shows the expected host key. */
+    /** Logs in to a server that presents the expected host key. */
     public SshSession login(SshTarget target, String expectedKey, SshCredentials credentials) {
         HostKey hostKey = new HostKey(expectedKey);
         ClientSession session = null;

@@ -21,9 +21,10 @@ import java.util.Optional;
 /**
  * Derives the status of a scheduled instance and reschedules it when its class allows.
  *
- * <p>A singleton moves in two steps. First it is Unreachable in the store, from when on nobody confirms it on its
- * worker; only a later look, when all that was confirmed before has run out, gives it to another. So a worker that is
- * heard again between the two can never be confirmed for what is being started elsewhere.
+ * <p>A singleton moves in two steps. First, the store marks it as Unreachable, and from then on no master renews its
+ * lease on the old worker. Second, a later pass assigns it to another worker, once all earlier leases have expired. So
+ * if the old worker reconnects between the two steps, it cannot get a lease for an instance that is being started
+ * elsewhere.
  */
 public record InstanceRescheduler(
         Resources resources,
@@ -48,7 +49,7 @@ public record InstanceRescheduler(
                     : unreachable(before, "Its worker is not responding; it may be running.");
         }
         InstanceStatus reportedStatus = reported(instance.id(), before);
-        // A worker that has announced its absence is expected to be silent.
+        // A worker that has announced its absence is expected to be unresponsive.
         Optional<InstanceStatus> afterSilence =
                 isRestarting(node) ? Optional.empty() : afterSilence(instance, before, reportedStatus);
         if (afterSilence.isPresent()) {
@@ -61,7 +62,9 @@ public record InstanceRescheduler(
                 .orElse(reportedStatus);
     }
 
-    /** Returns the status of a replica or singleton whose worker is silent; empty if its last report still holds. */
+    /**
+     * Returns the status of a replica or singleton whose worker is unresponsive; empty if its last report still holds.
+     */
     private Optional<InstanceStatus> afterSilence(
             Resource<WorkerInstanceSpec, InstanceStatus> instance,
             InstanceStatus before,
@@ -93,7 +96,7 @@ public record InstanceRescheduler(
         return Optional.of(before).filter(_ -> before.state() == State.UNREACHABLE && !silence.wasHeard(node));
     }
 
-    /** Returns the reason to leave an instance on a silent worker, if there is one. */
+    /** Returns the reason to leave an instance on an unresponsive worker, if there is one. */
     private Optional<String> whyItMayServe(Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
         if (resources.get(CoreKinds.NODE, node).isEmpty()) {
             return Optional.empty(); // a compromised worker may well go on serving
@@ -128,7 +131,8 @@ public record InstanceRescheduler(
     }
 
     /**
-     * Returns the next status on the way to the worker of an instance's data. A singleton first waits for its lease.
+     * Returns the next status of an instance that is moving to the worker that has its data. A singleton first waits
+     * for its lease.
      */
     InstanceStatus followData(
             Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, String node, String why) {

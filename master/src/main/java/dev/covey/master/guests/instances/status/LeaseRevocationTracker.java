@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks since when this leader has stopped renewing a singleton's lease; a new leader starts the wait again. For one
+ * Tracks since when this leader has stopped renewing a singleton's lease. A new leader starts the wait again. For one
  * thread.
  */
 final class LeaseRevocationTracker {

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a worker has reported about the own disks that a restored cluster looks for, in the row {@code o/disks/NODE}. A
- * worker can claim anything here. The row exists only while there is such a disk.
+ * A worker's report on the instances' own disks that the cluster searches for after a restore, in the row
+ * {@code o/disks/NODE}. The content comes from the worker and is untrusted. The row exists only while such a disk is
+ * searched for.
  *
  * @param incarnation of the cluster that received the report
  * @param found ids of the instances whose disks it has

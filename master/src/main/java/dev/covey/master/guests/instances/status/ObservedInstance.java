@@ -13,9 +13,9 @@ import java.util.Optional;
 /**
  * What a worker last reported of an instance, in the row {@code o/instance/ID}.
  *
- * @param why one sentence if it does not run
+ * @param why the reason in one sentence, if the instance does not run
  * @param migration the number of the latest migration that the worker knew of
- * @param exit the last one since the worker's agent started
+ * @param exit the instance's last exit since the worker's agent started
  */
 public record ObservedInstance(
         String node,

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 
 /**
  * Finds the own disks of instances after the cluster was restored. An instance may have migrated since the backup, and
- * its old worker would then start it with an empty disk. So no worker makes a disk for it until the search has ended.
- * An instance with a volume on its worker needs no search, because its disk migrates with that volume. Used for one
- * pass, by one thread.
+ * its old worker would then start it with an empty disk. So no worker creates a disk for the instance until the search
+ * has ended. An instance with a volume on its worker needs no search, because its disk migrates with that volume. Used
+ * for one pass, by one thread.
  */
 public final class OwnDiskSearch {
 

@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether an elastic instance still serves although its worker's agent is silent, as during a restart of the
- * agent. Only nodes that are heard from themselves count.
+ * Finds out whether an elastic instance still serves although its worker's agent is unresponsive, for example during a
+ * restart of the agent. Only evidence from responsive nodes counts.
  */
 record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
 
-    /** How long after a worker fell silent a stand-in load balancer may take to report. */
+    /** How long after a worker became unresponsive a stand-in load balancer may take to report. */
     private static final Duration STAND_IN = Duration.ofSeconds(30);
 
     /** Whether a load balancer reaches the instance, or it is a node that sends heartbeats. */
@@ -29,8 +29,8 @@ record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
     }
 
     /**
-     * Whether the instance has load balancers, but none that is heard from has checked it. That is so when their agents
-     * restart together with its own, until a stand-in reports.
+     * Whether the instance has load balancers, but no responsive load balancer has checked it. This happens when the
+     * agents of the load balancers and of the instance restart together, and lasts until a stand-in reports.
      */
     boolean awaitsCheck(Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
         return !silence.isSilentFor(node, STAND_IN)

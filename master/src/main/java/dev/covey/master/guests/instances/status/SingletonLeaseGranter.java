@@ -25,13 +25,13 @@ import java.util.Optional;
 /**
  * Grants and renews the leases of singletons in the answers to heartbeats. For the dispatcher's thread.
  *
- * <p>A lease usually has the length that the cluster's settings give. It lasts as long as a planned absence may while
- * the worker's own agent restarts, or while the quorum depends on a master that restarts. The node that leaves waits
- * until these longer leases are granted.
+ * <p>A lease usually has the length that the cluster's settings give. While the worker's own agent restarts, or while
+ * the quorum depends on a master that restarts, a lease lasts as long as the longest planned absence. The node that
+ * restarts waits until these longer leases are granted.
  *
- * <p>The length changes in steps, so that no worker ever holds more than its {@link RecordedLease}. The master offers a
- * length, and the worker asks for it. By asking, the worker promises that it holds nothing longer. The master then
- * records the length, and grants it once the row is committed.
+ * <p>The length changes in steps, so that no worker ever holds a longer lease than its {@link RecordedLease}. The
+ * master offers a length, and the worker asks for it. By asking, the worker promises that it holds no lease of a
+ * greater length. The master then records the length, and grants it once the row is committed.
  */
 public final class SingletonLeaseGranter implements DispatchFeature {
 

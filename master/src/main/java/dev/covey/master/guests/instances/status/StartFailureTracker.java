@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks workers on which an instance keeps failing, so that it can be rescheduled. By this reign's clock; the next one
- * counts again, which costs a move at most. For one thread.
+ * Tracks workers on which an instance keeps failing, so that it can be rescheduled. The times are measured within one
+ * leader term. The next active master starts counting again, which costs at most one extra move. For one thread.
  */
 final class StartFailureTracker {
 

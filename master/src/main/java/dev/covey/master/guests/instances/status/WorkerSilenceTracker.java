@@ -9,10 +9,11 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Measures how long each worker has been silent in this leader term, because a stored state may predate the last
- * singleton lease. A worker that speaks and does not hear counts as silent: it is confirmed nothing.
+ * Measures how long each worker has been unresponsive in this leader term. The stored state of a node cannot be used
+ * for this, because it may predate the last singleton lease. A worker that sends heartbeats but does not receive the
+ * replies counts as unresponsive, because its leases are not renewed.
  *
- * @param now by the monotonic clock, read before what the store says
+ * @param now the monotonic time, which must be read before the store
  */
 record WorkerSilenceTracker(NodeLiveness liveness, StoreView view, long now) {
 
@@ -32,7 +33,7 @@ record WorkerSilenceTracker(NodeLiveness liveness, StoreView view, long now) {
         return Duration.ofNanos(now - lastHeard(node));
     }
 
-    /** When its present silence began, by the monotonic clock. */
+    /** Returns since when the worker has been unresponsive, by the monotonic clock. */
     long lastHeard(String node) {
         return liveness.lastTwoWayContact(node).orElse(liveness.since());
     }
@@ -47,7 +48,7 @@ record WorkerSilenceTracker(NodeLiveness liveness, StoreView view, long now) {
         return isSilentFor(node, SILENT);
     }
 
-    /** Returns whether the worker has been silent for long enough to replace its replicas. */
+    /** Returns whether the worker has been unresponsive for long enough to replace its replicas. */
     boolean isLost(String node) {
         return isSilentFor(node, LOST);
     }
@@ -67,12 +68,12 @@ record WorkerSilenceTracker(NodeLiveness liveness, StoreView view, long now) {
         return isSilentFor(node, timeouts(node).rescheduled());
     }
 
-    /** Returns whether the worker has been silent for at least {@code time}. */
+    /** Returns whether the worker has been unresponsive for at least {@code time}. */
     boolean isSilentFor(String node, Duration time) {
         return of(node).compareTo(time) >= 0;
     }
 
-    /** Returns the delay until the next threshold if the worker stays silent. */
+    /** Returns the delay until the next threshold if the worker stays unresponsive. */
     Duration next(String node) {
         Duration silent = of(node);
         Duration next = Stream.of(

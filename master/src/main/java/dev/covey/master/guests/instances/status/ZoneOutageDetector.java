@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells a lost worker from a zone that is cut off. When all workers of a zone, or of the cluster, fall silent together,
- * the network is the likely cause, and moving their instances at once would cost them their disks. They do not all
- * reconnect at the same moment, so the first to return does not end the wait for the others. Used for one pass, by one
- * thread.
+ * Distinguishes a lost worker from a network outage of a whole zone. When all workers of a zone, or of the cluster,
+ * become unresponsive together, the network is the likely cause. Moving their instances at once would lose the
+ * instances' disks. The workers do not all reconnect at the same moment, so the first worker to return does not end the
+ * wait for the others. Used for one pass, by one thread.
  */
 final class ZoneOutageDetector {
 
@@ -29,7 +29,9 @@ final class ZoneOutageDetector {
     /** How long the others have to follow the first worker that returns, however long the outage. */
     private static final Duration RETURN_GRACE = Duration.ofSeconds(30);
 
-    /** Two missed heartbeats. Workers that are cut off together were last heard at different times. */
+    /**
+     * Two missed heartbeats. Workers that lose their connection together sent their last heartbeats at different times.
+     */
     private static final Duration QUIET = Duration.ofSeconds(5);
 
     private final WorkerSilenceTracker silence;
@@ -39,8 +41,8 @@ final class ZoneOutageDetector {
     /**
      * Finds the workers whose instances must wait.
      *
-     * @param cutOff workers that fell silent as a group, with their last heartbeat before that; kept between passes and
-     *     updated here
+     * @param cutOff workers that became unresponsive as a group, with their last heartbeat before that; kept between
+     *     passes and updated here
      */
     ZoneOutageDetector(Resources resources, WorkerSilenceTracker silence, Instant time, Map<String, Long> cutOff) {
         this.silence = silence;

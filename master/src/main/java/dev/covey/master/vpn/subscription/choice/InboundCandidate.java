@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param coefficientMilli the node's traffic coefficient, in thousandths
  * @param live whether it can be offered now
  * @param ipv6 a second address of the node, for users who have only IPv6
- * @param fallback the title of its way if it is a fallback, otherwise empty
+ * @param fallback the title of its protocol and transport if it is a fallback, otherwise empty
  */
 public record InboundCandidate(
         String inbound,

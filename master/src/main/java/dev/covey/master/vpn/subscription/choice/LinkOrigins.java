@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The beginnings (scheme, host, port and path) of the subscription links that users may be given.
+ * The beginnings (scheme, host, port and path) of the subscription URLs that users may be given.
  *
- * @param primary the one that new links name
- * @param stable whether the operator has published that, as a subscription URL or the cluster's stable address
- * @param alternatives the other published ones
+ * @param primary the origin of new subscription URLs
+ * @param stable whether the operator has published the primary origin, as a subscription URL or the cluster's stable
+ *     address
+ * @param alternatives the other published origins
  */
 public record LinkOrigins(String primary, boolean stable, List<String> alternatives) {
 

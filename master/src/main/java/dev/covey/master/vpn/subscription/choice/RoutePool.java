@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param name the route's name
  * @param candidates all inbounds but the fallbacks, ordered by id
  * @param live those that can be offered now
- * @param fallbacks a pool for each way that the route has fallbacks of
+ * @param fallbacks one pool for each protocol and transport among the route's fallbacks
  */
 public record RoutePool(
         String route,

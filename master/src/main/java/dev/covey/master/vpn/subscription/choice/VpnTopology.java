@@ -22,7 +22,7 @@ import java.util.Optional;
 /**
  * What all subscriptions of a cluster have in common.
  *
- * @param title shown above the lines
+ * @param title shown above the server entries
  * @param supportUrl empty for none
  * @param origins where the cluster answers users
  * @param pools all routes, ordered by name

@@ -2,7 +2,9 @@ package dev.covey.master.vpn.subscription.format;
 
 import tools.jackson.databind.util.RawValue;
 
-/** Writes a part of a {@code DestinationSet} as a JSON array, without a node for each of its many entries. */
+/**
+ * Writes a part of a {@code DestinationSet} as a JSON array, without creating a JSON node for each of its many entries.
+ */
 final class EntryArrays {
 
     private EntryArrays() {}

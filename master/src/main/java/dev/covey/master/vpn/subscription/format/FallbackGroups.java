@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Arranges a profile's entries for the formats whose apps can switch between the ways of a route. */
+/** Arranges a profile's entries for the formats whose apps can switch between a route's protocols and transports. */
 final class FallbackGroups {
 
-    /** What apps fetch to find out whether a way works. */
+    /** The URL that apps fetch to test whether a server entry works. */
     static final String TEST_URL = "https://www.gstatic.com/generate_204";
 
     static final int TEST_SECONDS = 60;

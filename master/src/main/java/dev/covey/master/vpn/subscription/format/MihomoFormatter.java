@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Renders a subscription as a Mihomo configuration. It is JSON, of which YAML 1.2 is a superset (yaml.org, 1.2), so no
- * second way of quoting names can go wrong.
+ * Renders a subscription as a Mihomo configuration. The output is JSON, which is valid YAML 1.2 (yaml.org, 1.2). This
+ * avoids separate code for quoting names in YAML.
  */
 final class MihomoFormatter {
 

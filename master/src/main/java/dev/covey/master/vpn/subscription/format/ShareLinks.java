@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Links of the form {@code vless://UUID@HOST:PORT?PARAMETERS#NAME}, as XTLS describes them in the VMessAEAD / VLESS
- * share link standard. Trojan follows it, Shadowsocks follows SIP002, and VMess has v2rayN's form.
+ * Builds share links of the form {@code vless://UUID@HOST:PORT?PARAMETERS#NAME}, as XTLS describes them in the
+ * VMessAEAD / VLESS share link standard. Trojan follows it, Shadowsocks follows SIP002, and VMess has v2rayN's form.
  */
 public final class ShareLinks {
 
@@ -26,7 +26,7 @@ public final class ShareLinks {
 
     private ShareLinks() {}
 
-    /** Returns an entry's share link. A notice becomes a dummy link. */
+    /** Returns an entry's share link. A notice becomes a dummy share link. */
     public static String link(ProfileEntry entry) {
         return switch (entry) {
             case Server server -> link(server);

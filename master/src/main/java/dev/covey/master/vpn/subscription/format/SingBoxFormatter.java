@@ -22,7 +22,10 @@ final class SingBoxFormatter {
 
     private static final int PROXY_PORT = 2080;
 
-    /** sing-box has no ordered fallback. With this tolerance it leaves a way only when that fails. */
+    /**
+     * sing-box has no ordered fallback. With this tolerance it switches to another protocol and transport only when the
+     * current one fails.
+     */
     private static final int FALLBACK_TOLERANCE_MILLIS = 5000;
 
     private SingBoxFormatter() {}

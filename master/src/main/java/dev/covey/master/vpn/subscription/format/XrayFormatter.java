@@ -57,7 +57,10 @@ final class XrayFormatter {
         return Json.bytes(configs);
     }
 
-    /** The balancer takes the working way with the least weighted delay, and the first until it has measured. */
+    /**
+     * The balancer takes the working server entry with the least weighted delay. It uses the first entry until it has
+     * measurements.
+     */
     private static void addFallbacks(ObjectNode config, List<Server> group) {
         if (group.isEmpty()) {
             return;

@@ -38,7 +38,7 @@ public final class SubscriptionPage {
             page.append("<p class=\"notice\">").append(escaped(notice.name())).append("</p>\n");
         } else {
             subscription(page, profile);
-            // Direct links would get around the limit.
+            // Share links would bypass the device limit.
             if (!profile.details().limitsDevices()) {
                 lines(page, profile.entries());
             }

@@ -12,7 +12,8 @@ public sealed interface ProfileEntry {
     /**
      * A server that works.
      *
-     * @param group the name under which apps switch between the ways of its route; empty if it is the only way
+     * @param group the name under which apps switch between the protocols and transports of its route; empty if the
+     *     route offers only one
      */
     record Server(String name, InboundEndpoint target, VpnAccount account, String group) implements ProfileEntry {
 

@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 /**
  * The URLs of one subscription. All of them contain its token and are secret.
  *
- * @param primary the one that users are given
- * @param stable whether the operator has published that, as a subscription URL or the cluster's stable address
+ * @param primary the URL that users are given
+ * @param stable whether the operator has published the primary URL's address, as a subscription URL or the cluster's
+ *     stable address
  * @param alternatives the same subscription at the other published URLs, best first
  */
 public record ProfileUrls(String primary, boolean stable, List<String> alternatives) {

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The subscription of one user at one moment.
  *
- * @param title shown above the lines
+ * @param title shown above the server entries
  * @param supportUrl empty for none
  * @param urls where it is fetched from: secret
  * @param user the user's name

@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The last profile that a node relayed for each token, one file each. A file is named after the token's hash and
- * encrypted with a key derived from the token, so the disk reveals neither links nor credentials. Disk failures are
- * logged and cost only the copy. Thread-safe.
+ * encrypted with a key derived from the token, so the disk reveals neither subscription URLs nor credentials. Disk
+ * failures are logged and only lose the cached copy. Thread-safe.
  */
 public final class ProfileCache {
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A node's copies of split lists, one file each, named by digest. Profiles only name their lists, so a list is fetched
- * and stored once for all users. Disk failures are logged and cost only the copy. Thread-safe; blocks.
+ * and stored once for all users. Disk failures are logged and only lose the cached copy. Thread-safe; blocks.
  */
 final class SplitListCache {
 

@@ -20,10 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 
-/** Answers subscriptions by asking a master, or from the last copy. Thread-safe; blocks. */
+/** Serves subscriptions by asking a master, or from the last cached copy if no master answers. Thread-safe; blocks. */
 public final class SubscriptionRelay {
 
-    /** Bounds the load that strangers can put on the masters through one node. */
+    /** Bounds the load that unauthenticated clients can put on the masters through one node. */
     private static final int MAX_LOOKUPS = 32;
 
     private final MasterChannel masters;
@@ -129,7 +129,10 @@ public final class SubscriptionRelay {
         }
     }
 
-    /** Apps overwrite their link with these headers, so they only ever name the stable address. */
+    /**
+     * Apps replace their subscription URL with the one in these headers, so the headers only ever name the stable
+     * address.
+     */
     private static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
         SubscriptionResponse response = SubscriptionService.render(request, profile);
         if (!profile.urls().stable()

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Serves the {@link RelayProtocol} to nodes that show their certificate, and to nobody else. */
+/** Serves the {@link RelayProtocol} to nodes that present their certificate, and to nobody else. */
 public record SubscriptionRelayEndpoints(StoreReader reader, SubscriptionService subscriptions) {
 
     private static final String JSON = "application/json";
