@@ -57,6 +57,11 @@ void main(String[] arguments) throws IOException {
                 .count();
         System.out.printf("field %s: declared in %d Java files%n", field, files);
     }
+    List<Path> written = find(root, "([a-z0-9]+/src/main/java/.*\\.java|console/src/(?!api/schema|test/).*(?<!test)\\.tsx?)");
+    for (String field : List.of("drainSeconds", "tlsPort", "healthIntervalSeconds", "scaleOutThreshold")) {
+        long files = written.stream().filter(file -> read(file).contains(field)).count();
+        System.out.printf("field %s of an elastic cluster: named in %d hand-written files%n", field, files);
+    }
 }
 
 void printLines(Path root) throws IOException {

@@ -47,9 +47,7 @@ function describeRequests() {
     .map(({ requestBody }) => requestBody?.content["application/json"]?.schema.$ref);
   const names = [...new Set(bodies.filter(Boolean).map((ref) => ref.split("/").at(-1)))];
   const requests = names.map((name) => {
-    const lines = describeFields(document.components.schemas[name], "").map(
-      ([path, field]) => `    "${path}": ${JSON.stringify(field)},\n`,
-    );
+    const lines = describeFields(document.components.schemas[name], "").map(fieldLines);
     return `  ${name}: {\n${lines.join("")}  },\n`;
   });
   return [
@@ -60,6 +58,15 @@ function describeRequests() {
     "export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {",
     `${requests.join("")}};\n`,
   ].join("\n");
+}
+
+/** Writes a field's description, on one line if that fits into 100 columns. */
+function fieldLines([path, field]) {
+  const line = `    "${path}": ${JSON.stringify(field)},\n`;
+  const entries = Object.entries(field)
+    .filter(([, value]) => value !== undefined)
+    .map(([key, value]) => `      ${key}: ${JSON.stringify(value)},\n`);
+  return line.length <= 100 ? line : `    "${path}": {\n${entries.join("")}    },\n`;
 }
 
 /** Lists an object's fields by their paths, such as `server.port`. */

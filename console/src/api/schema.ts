@@ -535,11 +535,8 @@ export interface CreateCloudRequest {
 export interface CreateClusterRequest {
   name?: string | null;
   labels?: Record<string, string | null>;
-  environment?: Record<string, string | null>;
-  secrets?: Record<string, string | null>;
-  userData?: string | null;
-  cloud?: string | null;
   provider?: string | null;
+  cloud?: string;
   image?: string;
   flavor?: string;
   backendNetwork?: string;
@@ -547,7 +544,11 @@ export interface CreateClusterRequest {
   capabilities?: string[];
   maxProcesses?: number;
   command?: string[];
+  environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
+  userData?: string;
   zone?: string;
+  shutdownSeconds?: number;
   minSize?: number;
   maxSize?: number;
   scaleOutThreshold?: number;
@@ -557,7 +558,7 @@ export interface CreateClusterRequest {
   schedules?: string[];
   port?: number;
   instancePort?: number;
-  protocol?: string;
+  protocol?: "http" | "tcp";
   healthPath?: string;
   tlsPort?: number;
   onlyTls?: boolean;
@@ -565,13 +566,27 @@ export interface CreateClusterRequest {
   requestTimeoutSeconds?: number;
   maxConnectionsPerClient?: number;
   trustedProxies?: string[];
+  responseTimeoutSeconds?: number;
+  idleTimeoutSeconds?: number;
   healthHost?: string;
   healthStatus?: string;
   healthIntervalSeconds?: number;
   healthTimeoutSeconds?: number;
   stickySessions?: boolean;
-  proxyProtocol?: string;
+  proxyProtocol?: "off" | "v1" | "v2";
   floatingAddress?: string;
+  startupTimeoutSeconds?: number;
+  unhealthyTimeoutSeconds?: number;
+  releaseCommand?: string;
+  releaseTimeoutSeconds?: number;
+  rollout?: {
+    mode?: "lazy" | "rolling";
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  };
+  rebalance?: boolean;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -579,21 +594,6 @@ export interface CreateClusterRequest {
   vpnRoute?: string;
   masquerade?: string;
   blockTorrents?: boolean;
-  responseTimeoutSeconds?: number;
-  idleTimeoutSeconds?: number;
-  startupTimeoutSeconds?: number;
-  unhealthyTimeoutSeconds?: number;
-  shutdownSeconds?: number;
-  releaseCommand?: string;
-  releaseTimeoutSeconds?: number;
-  rollout?: {
-    mode?: string;
-    maxSurge?: number;
-    minReady?: number;
-    canary?: number;
-    maxUnavailable?: number;
-  };
-  rebalance?: boolean;
   server?: {
     host: string;
     port?: number | null;
@@ -631,31 +631,31 @@ export interface CreateInboundRequest {
   node: string;
   route?: string;
   port?: number;
-  masquerade?: string;
-  blockTorrents?: boolean;
-  allowedNetworks?: string[];
-  ownSite?: boolean;
-  localPort?: number;
-  proxyProtocol?: boolean;
   protocol?: "vless" | "trojan" | "shadowsocks" | "vmess";
   transport?: "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade";
   security?: "reality" | "tls" | "none";
   path?: string;
   cipher?: string;
+  masquerade?: string;
+  ownSite?: boolean;
+  localPort?: number;
+  proxyProtocol?: boolean;
   serverNames?: string[];
-  advertise?: string[];
-  enabled?: boolean;
-  split?: "default" | "all" | "except" | "only";
-  splitList?: string;
-  fallback?: boolean;
   selfSigned?: boolean;
   acmeDirectory?: string;
   hops?: string[];
   hopMasquerades?: string[];
   hopPort?: number;
+  blockTorrents?: boolean;
   allowSmtp?: boolean;
   blockedPorts?: string[];
   blockedDomains?: string[];
+  allowedNetworks?: string[];
+  advertise?: string[];
+  enabled?: boolean;
+  split?: "default" | "all" | "except" | "only";
+  splitList?: string;
+  fallback?: boolean;
   idleTimeoutSeconds?: number;
   connectionLogSeconds?: number;
   certificate?: string | null;
@@ -668,44 +668,45 @@ export interface CreateInboundRequest {
 
 export interface CreateInstanceRequest {
   name: string;
-  image?: string | null;
+  image: string;
   flavor?: string | null;
   cpuMillis?: number | null;
   memoryBytes?: number | null;
   diskBytes?: number | null;
-  running?: boolean | null;
-  command?: string[] | null;
+  running?: boolean;
+  backendNetwork?: string;
+  keypair?: string;
+  capabilities?: string[];
+  maxProcesses?: number;
+  command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
+  userData?: string | null;
   ports?: {
     outside: number;
     inside: number;
-  }[] | null;
-  class?: null | "keep" | "replica" | "singleton";
-  backendNetwork?: string | null;
-  keypair?: string | null;
-  sshKey?: string | null;
-  userData?: string | null;
-  capabilities?: string[] | null;
-  maxProcesses?: number | null;
-  restartPolicy?: null | "always" | "onFailure" | "never";
-  shutdownSeconds?: number | null;
-  bootOrder?: number | null;
-  bootDelaySeconds?: number | null;
-  firmware?: null | "bios" | "uefi";
+  }[];
+  class?: "keep" | "replica" | "singleton";
+  sshKey?: string;
+  restartPolicy?: "always" | "onFailure" | "never";
+  shutdownSeconds?: number;
+  bootOrder?: number;
+  bootDelaySeconds?: number;
+  firmware?: "bios" | "uefi";
   cpuModel?: string | null;
   bridges?: string[] | null;
+  node?: string;
+  zone?: string;
+  apart?: string;
+  together?: string;
+  prefer?: string;
   vm?: boolean | null;
   pool?: string | null;
   volumes?: {
     volume: string;
     path?: string | null;
   }[] | null;
-  node?: string | null;
-  zone?: string | null;
-  apart?: string | null;
-  together?: string | null;
-  prefer?: string | null;
+  labels?: Record<string, string | null>;
 }
 
 export interface CreateJoinStringRequest {
@@ -758,10 +759,10 @@ export interface CreateRouteRequest {
 
 export interface CreateSecretRequest {
   name: string;
-  labels?: Record<string, string | null>;
   value?: string | null;
   generate?: boolean | null;
-  user?: string | null;
+  user?: string;
+  labels?: Record<string, string | null>;
 }
 
 export interface CreateSessionRequest {
@@ -814,9 +815,13 @@ export interface CreateUserRequest {
 export interface CreateVolumeRequest {
   name: string;
   bytes: number;
-  pool?: string | null;
-  node?: string | null;
-  image?: string | null;
+  pool?: string;
+  node?: string;
+  image?: string;
+  replicateTo?: string;
+  replicateEveryMinutes?: number | null;
+  maxDataLossMinutes?: number | null;
+  labels?: Record<string, string | null>;
 }
 
 export interface CreateWebhookRequest {
@@ -918,6 +923,7 @@ export interface Elastic {
   environment: string[];
   secrets: Record<string, string>;
   zone: string;
+  shutdownSeconds: number;
   minSize: number;
   maxSize: number;
   scaleOutThreshold: number;
@@ -931,15 +937,6 @@ export interface Elastic {
   healthPath: string;
   tlsPort: number;
   onlyTls: boolean;
-  vpnRoute: string;
-  masquerade: string;
-  dnsName: string;
-  publishedName: string;
-  stack: {
-    name: string;
-    id: string;
-  } | null;
-  internalNames: string[];
   drainSeconds: number;
   requestTimeoutSeconds: number;
   maxConnectionsPerClient: number;
@@ -953,15 +950,42 @@ export interface Elastic {
   stickySessions: boolean;
   proxyProtocol: "off" | "v1" | "v2";
   floatingAddress: string;
-  floating: {
-    heldBy: string[];
-    problem: string;
-  } | null;
   startupTimeoutSeconds: number;
   unhealthyTimeoutSeconds: number;
   releaseCommand: string;
   releaseTimeoutSeconds: number;
-  shutdownSeconds: number;
+  createBastion: boolean;
+  bastionImage: string;
+  bastionPort: number;
+  vpnRoute: string;
+  masquerade: string;
+  blockTorrents: boolean;
+  rollout: {
+    mode: "lazy" | "rolling";
+    maxSurge: number;
+    minReady: number;
+    canary: number;
+    maxUnavailable: number;
+  };
+  rolloutOverride: {
+    mode: "lazy" | "rolling";
+    maxSurge: number;
+    minReady: number;
+    canary: number;
+    maxUnavailable: number;
+  } | null;
+  rebalance: boolean;
+  dnsName: string;
+  publishedName: string;
+  stack: {
+    name: string;
+    id: string;
+  } | null;
+  internalNames: string[];
+  floating: {
+    heldBy: string[];
+    problem: string;
+  } | null;
   release: {
     version: number;
     state: "running" | "succeeded" | "failed";
@@ -971,21 +995,6 @@ export interface Elastic {
     since: string;
     message: string;
   } | null;
-  rollout: {
-    mode: "lazy" | "rolling";
-    maxSurge: number;
-    maxUnavailable: number;
-    minReady: number;
-    canary: number;
-  };
-  rolloutOverride: {
-    mode: "lazy" | "rolling";
-    maxSurge: number;
-    maxUnavailable: number;
-    minReady: number;
-    canary: number;
-  } | null;
-  rebalance: boolean;
   size: number;
   healthy: number;
   decisions: {
@@ -1008,8 +1017,6 @@ export interface Elastic {
     cpu: number | null;
     address: string;
   }[];
-  createBastion: boolean;
-  bastionImage: string;
   bastion: {
     address: string;
     port: number;
@@ -1327,31 +1334,31 @@ export interface Inbound {
   node: string;
   route: string;
   port: number;
-  masquerade: string;
-  blockTorrents: boolean;
-  allowedNetworks: string[];
-  ownSite: boolean;
-  localPort: number;
-  proxyProtocol: boolean;
   protocol: "vless" | "trojan" | "shadowsocks" | "vmess";
   transport: "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade";
   security: "reality" | "tls" | "none";
   path: string;
   cipher: string;
+  masquerade: string;
+  ownSite: boolean;
+  localPort: number;
+  proxyProtocol: boolean;
   serverNames: string[];
-  advertise: string[];
-  enabled: boolean;
-  split: "default" | "all" | "except" | "only";
-  splitList: string;
-  fallback: boolean;
   selfSigned: boolean;
   acmeDirectory: string;
   hops: string[];
   hopMasquerades: string[];
   hopPort: number;
+  blockTorrents: boolean;
   allowSmtp: boolean;
   blockedPorts: string[];
   blockedDomains: string[];
+  allowedNetworks: string[];
+  advertise: string[];
+  enabled: boolean;
+  split: "default" | "all" | "except" | "only";
+  splitList: string;
+  fallback: boolean;
   idleTimeoutSeconds: number;
   connectionLogSeconds: number;
   nodeName: string;
@@ -1359,7 +1366,7 @@ export interface Inbound {
   hopNames: string[];
   hopPorts: number[];
   splitListName: string;
-  way: string;
+  stack: string;
   legacy: boolean;
   certificateExpiresAt?: string;
   publicKey: string;
@@ -2295,7 +2302,11 @@ export interface SimulateScalingRequest {
   capabilities?: string[];
   maxProcesses?: number;
   command?: string[];
+  environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
+  userData?: string;
   zone?: string;
+  shutdownSeconds?: number;
   minSize?: number;
   maxSize?: number;
   scaleOutThreshold?: number;
@@ -2305,7 +2316,7 @@ export interface SimulateScalingRequest {
   schedules?: string[];
   port?: number;
   instancePort?: number;
-  protocol?: string;
+  protocol?: "http" | "tcp";
   healthPath?: string;
   tlsPort?: number;
   onlyTls?: boolean;
@@ -2313,13 +2324,27 @@ export interface SimulateScalingRequest {
   requestTimeoutSeconds?: number;
   maxConnectionsPerClient?: number;
   trustedProxies?: string[];
+  responseTimeoutSeconds?: number;
+  idleTimeoutSeconds?: number;
   healthHost?: string;
   healthStatus?: string;
   healthIntervalSeconds?: number;
   healthTimeoutSeconds?: number;
   stickySessions?: boolean;
-  proxyProtocol?: string;
+  proxyProtocol?: "off" | "v1" | "v2";
   floatingAddress?: string;
+  startupTimeoutSeconds?: number;
+  unhealthyTimeoutSeconds?: number;
+  releaseCommand?: string;
+  releaseTimeoutSeconds?: number;
+  rollout?: {
+    mode?: "lazy" | "rolling";
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  };
+  rebalance?: boolean;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -2327,21 +2352,6 @@ export interface SimulateScalingRequest {
   vpnRoute?: string;
   masquerade?: string;
   blockTorrents?: boolean;
-  responseTimeoutSeconds?: number;
-  idleTimeoutSeconds?: number;
-  startupTimeoutSeconds?: number;
-  unhealthyTimeoutSeconds?: number;
-  shutdownSeconds?: number;
-  releaseCommand?: string;
-  releaseTimeoutSeconds?: number;
-  rollout?: {
-    mode?: string;
-    maxSurge?: number;
-    minReady?: number;
-    canary?: number;
-    maxUnavailable?: number;
-  };
-  rebalance?: boolean;
 }
 
 export interface Simulation {
@@ -2549,11 +2559,8 @@ export interface UpdateBackupScheduleRequest {
 export interface UpdateClusterRequest {
   name?: string | null;
   labels?: Record<string, string | null>;
-  environment?: Record<string, string | null>;
-  secrets?: Record<string, string | null>;
-  userData?: string | null;
-  cloud?: string | null;
   provider?: string | null;
+  cloud?: string;
   image?: string;
   flavor?: string;
   backendNetwork?: string;
@@ -2561,7 +2568,11 @@ export interface UpdateClusterRequest {
   capabilities?: string[];
   maxProcesses?: number;
   command?: string[];
+  environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
+  userData?: string;
   zone?: string;
+  shutdownSeconds?: number;
   minSize?: number;
   maxSize?: number;
   scaleOutThreshold?: number;
@@ -2571,7 +2582,7 @@ export interface UpdateClusterRequest {
   schedules?: string[];
   port?: number;
   instancePort?: number;
-  protocol?: string;
+  protocol?: "http" | "tcp";
   healthPath?: string;
   tlsPort?: number;
   onlyTls?: boolean;
@@ -2579,13 +2590,27 @@ export interface UpdateClusterRequest {
   requestTimeoutSeconds?: number;
   maxConnectionsPerClient?: number;
   trustedProxies?: string[];
+  responseTimeoutSeconds?: number;
+  idleTimeoutSeconds?: number;
   healthHost?: string;
   healthStatus?: string;
   healthIntervalSeconds?: number;
   healthTimeoutSeconds?: number;
   stickySessions?: boolean;
-  proxyProtocol?: string;
+  proxyProtocol?: "off" | "v1" | "v2";
   floatingAddress?: string;
+  startupTimeoutSeconds?: number;
+  unhealthyTimeoutSeconds?: number;
+  releaseCommand?: string;
+  releaseTimeoutSeconds?: number;
+  rollout?: {
+    mode?: "lazy" | "rolling";
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  };
+  rebalance?: boolean;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -2593,23 +2618,8 @@ export interface UpdateClusterRequest {
   vpnRoute?: string;
   masquerade?: string;
   blockTorrents?: boolean;
-  responseTimeoutSeconds?: number;
-  idleTimeoutSeconds?: number;
-  startupTimeoutSeconds?: number;
-  unhealthyTimeoutSeconds?: number;
-  shutdownSeconds?: number;
-  releaseCommand?: string;
-  releaseTimeoutSeconds?: number;
-  rollout?: {
-    mode?: string;
-    maxSurge?: number;
-    minReady?: number;
-    canary?: number;
-    maxUnavailable?: number;
-  };
-  rebalance?: boolean;
   rolloutOverride?: {
-    mode?: string;
+    mode?: "lazy" | "rolling";
     maxSurge?: number;
     minReady?: number;
     canary?: number;
@@ -2645,27 +2655,27 @@ export interface UpdateInboundRequest {
   name?: string;
   route?: string;
   port?: number;
+  path?: string;
   masquerade?: string;
-  blockTorrents?: boolean;
-  allowedNetworks?: string[];
   ownSite?: boolean;
   localPort?: number;
   proxyProtocol?: boolean;
-  path?: string;
   serverNames?: string[];
-  advertise?: string[];
-  enabled?: boolean;
-  split?: "default" | "all" | "except" | "only";
-  splitList?: string;
-  fallback?: boolean;
   selfSigned?: boolean;
   acmeDirectory?: string;
   hops?: string[];
   hopMasquerades?: string[];
   hopPort?: number;
+  blockTorrents?: boolean;
   allowSmtp?: boolean;
   blockedPorts?: string[];
   blockedDomains?: string[];
+  allowedNetworks?: string[];
+  advertise?: string[];
+  enabled?: boolean;
+  split?: "default" | "all" | "except" | "only";
+  splitList?: string;
+  fallback?: boolean;
   idleTimeoutSeconds?: number;
   connectionLogSeconds?: number;
   certificate?: string | null;
@@ -2677,36 +2687,36 @@ export interface UpdateInboundRequest {
 }
 
 export interface UpdateInstanceRequest {
-  name?: string | null;
-  labels?: Record<string, string | null>;
-  node?: string | null;
-  image?: string | null;
+  name?: string;
+  image?: string;
   flavor?: string | null;
   cpuMillis?: number | null;
   memoryBytes?: number | null;
   diskBytes?: number | null;
-  running?: boolean | null;
-  command?: string[] | null;
+  running?: boolean;
+  backendNetwork?: string;
+  keypair?: string;
+  capabilities?: string[];
+  maxProcesses?: number;
+  command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
+  userData?: string | null;
   ports?: {
     outside: number;
     inside: number;
-  }[] | null;
-  class?: null | "keep" | "replica" | "singleton";
-  backendNetwork?: string | null;
-  keypair?: string | null;
-  sshKey?: string | null;
-  userData?: string | null;
-  capabilities?: string[] | null;
-  maxProcesses?: number | null;
-  restartPolicy?: null | "always" | "onFailure" | "never";
-  shutdownSeconds?: number | null;
-  bootOrder?: number | null;
-  bootDelaySeconds?: number | null;
-  firmware?: null | "bios" | "uefi";
+  }[];
+  class?: "keep" | "replica" | "singleton";
+  sshKey?: string;
+  restartPolicy?: "always" | "onFailure" | "never";
+  shutdownSeconds?: number;
+  bootOrder?: number;
+  bootDelaySeconds?: number;
+  firmware?: "bios" | "uefi";
   cpuModel?: string | null;
   bridges?: string[] | null;
+  node?: string;
+  labels?: Record<string, string | null>;
 }
 
 export interface UpdateKeypairRequest {
@@ -2720,22 +2730,22 @@ export interface UpdateNetworkRequest {
 }
 
 export interface UpdateNodeRequest {
-  name?: string | null;
-  zone?: string | null;
+  name?: string;
+  zone?: string;
   links?: {
     number?: number | null;
     address: string;
     priority?: number | null;
     local?: string | null;
     ipv6?: string | null;
-  }[] | null;
-  publicAddress?: string | null;
-  coefficientMilli?: number | null;
-  availability?: null | "active" | "drained" | "maintenance";
-  standInSeconds?: number | null;
-  purposes?: ("vpn" | "instances" | "balancer")[] | null;
-  labels?: Record<string, string | null>;
+  }[];
+  publicAddress?: string;
+  coefficientMilli?: number;
+  availability?: "active" | "drained" | "maintenance";
+  standInSeconds?: number;
+  purposes?: ("vpn" | "instances" | "balancer")[];
   role?: string | null;
+  labels?: Record<string, string | null>;
 }
 
 export interface UpdateOwnClusterRequest {
@@ -2778,10 +2788,10 @@ export interface UpdateRouteRequest {
 }
 
 export interface UpdateSecretRequest {
-  name?: string | null;
-  labels?: Record<string, string | null>;
+  name?: string;
   value?: string | null;
-  user?: string | null;
+  user?: string;
+  labels?: Record<string, string | null>;
 }
 
 export interface UpdateSplitListRequest {
@@ -2813,10 +2823,12 @@ export interface UpdateUserRequest {
 }
 
 export interface UpdateVolumeRequest {
-  bytes?: number | null;
-  replicateTo?: string | null;
+  name?: string;
+  bytes?: number;
+  replicateTo?: string;
   replicateEveryMinutes?: number | null;
   maxDataLossMinutes?: number | null;
+  labels?: Record<string, string | null>;
 }
 
 export interface UpdateWebhookRequest {
@@ -4640,248 +4652,945 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   CreateClusterRequest: {
     "name": {"type":"string","description":"The cluster's name."},
     "labels": {"type":"object","description":"Labels to set; null removes one."},
-    "environment": {"type":"object","description":"Variables of each instance; null removes one."},
-    "secrets": {"type":"object","description":"Names of secrets by the variable or the absolute file path that holds them in a container; null removes one."},
-    "userData": {"type":"string","description":"A script that runs first if it begins with #!, else input for cloud-init."},
-    "cloud": {"type":"string","description":"Name or id of the cloud to run in. Default: the cluster's own workers."},
-    "provider": {"type":"string","description":"workers or openstack. Default: openstack if a cloud is named."},
-    "image": {"type":"string","description":"id or name"},
-    "flavor": {"type":"string","description":"id or name"},
-    "backendNetwork": {"type":"string","description":"that its instances are in; empty for none, in a cloud for its usual one"},
-    "keypair": {"type":"string","description":"whose key can log in to them; of the cloud if it runs there"},
-    "capabilities": {"type":"array","description":"Linux capabilities that containers keep beyond the default"},
-    "maxProcesses": {"type":"integer","description":"limit on the processes and threads of a container"},
-    "command": {"type":"array","description":"what each instance runs; empty for the image's command"},
-    "zone": {"type":"string","description":"only workers of this zone; empty for any"},
-    "minSize": {"type":"integer","description":"the fewest instances"},
-    "maxSize": {"type":"integer","description":"0 for the same as minSize"},
-    "scaleOutThreshold": {"type":"number","description":"utilization, from 0 to 1, above which instances are added"},
-    "scaleInThreshold": {"type":"number","description":"utilization below which instances are removed"},
-    "scaleBy": {"type":"string","description":"cpu, or the capacity of one instance, such as requests:100 or connections:500"},
-    "fixedSize": {"type":"integer","description":"a fixed instance count; 0 to autoscale"},
-    "schedules": {"type":"array","description":"minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'"},
-    "port": {"type":"integer","description":"that the load balancers listen on"},
-    "instancePort": {"type":"integer","description":"0 for the same as port"},
-    "protocol": {"type":"string","description":"http balances each request, tcp each connection"},
-    "healthPath": {"type":"string","description":"HTTP path for health checks; empty to only connect"},
-    "tlsPort": {"type":"integer","description":"that serves TLS once the cluster has a domain"},
-    "onlyTls": {"type":"boolean","description":"whether plain HTTP is redirected to TLS"},
-    "drainSeconds": {"type":"integer","description":"how long requests may take to finish before an instance or load balancer stops"},
-    "requestTimeoutSeconds": {"type":"integer","description":"how long a client may take to send its HTTP request"},
-    "maxConnectionsPerClient": {"type":"integer","description":"open connections from one address; 0 for no limit"},
-    "trustedProxies": {"type":"array","description":"addresses or ranges whose forwarded headers are kept"},
-    "healthHost": {"type":"string","description":"the Host header of health checks; empty for the cluster's first domain"},
-    "healthStatus": {"type":"string","description":"the statuses that pass a health check, such as 200-399,401"},
-    "healthIntervalSeconds": {"type":"integer","description":"time between the checks of a healthy instance"},
-    "healthTimeoutSeconds": {"type":"integer","description":"how long an instance may take to answer a check"},
-    "stickySessions": {"type":"boolean","description":"whether a cookie keeps each browser on one instance"},
-    "proxyProtocol": {"type":"string","description":"off, v1 or v2: the PROXY header that gives a tcp cluster the client's address"},
-    "floatingAddress": {"type":"string","description":"a free IPv4 address in the workers' subnet, which one load balancer holds; empty for none"},
-    "dnsName": {"type":"string","description":"a full name, or a label in Covey's or the cloud's DNS zone; empty for its name"},
-    "createBastion": {"type":"boolean","description":"whether its network gets an SSH bastion"},
-    "bastionImage": {"type":"string","description":"id or name; empty for that of the others"},
-    "bastionPort": {"type":"integer","description":"the worker's port for the bastion; 0 for a free one"},
-    "vpnRoute": {"type":"string","description":"id or name of the route that its instances carry inbounds of; empty for none"},
-    "masquerade": {"type":"string","description":"the site that these inbounds look like"},
-    "blockTorrents": {"type":"boolean","description":"whether its inbounds block BitTorrent"},
-    "responseTimeoutSeconds": {"type":"integer","description":"how long an instance may stay silent before or during an HTTP response"},
-    "idleTimeoutSeconds": {"type":"integer","description":"how long a WebSocket or a TCP connection may stay without traffic"},
-    "startupTimeoutSeconds": {"type":"integer","description":"how long an instance may take to become healthy; 0 for 120, in a cloud 600"},
-    "unhealthyTimeoutSeconds": {"type":"integer","description":"how long it may then fail its checks before it is replaced; 0 for the same default"},
-    "shutdownSeconds": {"type":"integer","description":"how long a drained instance has between SIGTERM and SIGKILL"},
-    "releaseCommand": {"type":"string","description":"runs once from each new version before its first instance starts; empty for none"},
-    "releaseTimeoutSeconds": {"type":"integer","description":"how long the release command may take"},
-    "rollout.mode": {"type":"string","description":"lazy keeps existing instances; rolling replaces them"},
-    "rollout.maxSurge": {"type":"integer","description":"extra instances during an update"},
-    "rollout.minReady": {"type":"integer","description":"seconds that a new instance must be healthy before an old one stops"},
-    "rollout.canary": {"type":"integer","description":"how many are replaced before the update pauses; 0 for all"},
-    "rollout.maxUnavailable": {"type":"integer","description":"how many may be missing during an update"},
-    "rebalance": {"type":"boolean","description":"whether instances move to stay spread over zones and workers"},
+    "provider": {
+      type: "string",
+      description: "workers or openstack. Default: openstack if a cloud is named.",
+    },
+    "cloud": {
+      type: "string",
+      default: "",
+      description: "Name or id of the cloud to run in; empty for the cluster's own workers.",
+    },
+    "image": {"type":"string","description":"The image of each instance, by name or id."},
+    "flavor": {
+      type: "string",
+      description: "The flavor (processors, memory and disk) of each instance, by name or id.",
+    },
+    "backendNetwork": {
+      type: "string",
+      default: "",
+      description: "The network to attach to. Empty stands for none, and in a cloud for the cloud's default network.",
+    },
+    "keypair": {
+      type: "string",
+      default: "",
+      description: "The keypair that can log in as root; empty for none.",
+    },
+    "capabilities": {
+      type: "array",
+      default: [],
+      description: "Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo.",
+    },
+    "maxProcesses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 4194304,
+      default: 2048,
+      description: "The limit on the processes and threads of a container.",
+    },
+    "command": {
+      type: "array",
+      default: [],
+      description: "What a container runs; empty for its image's command.",
+    },
+    "environment": {"type":"object","description":"Variables of a container; null removes one."},
+    "secrets": {
+      type: "object",
+      description: "Names of secrets by the variable or the absolute file path that holds them in a container; null removes one.",
+    },
+    "userData": {
+      type: "string",
+      description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
+    },
+    "zone": {
+      type: "string",
+      default: "",
+      description: "Only workers of this zone run the instances; empty for any zone.",
+    },
+    "shutdownSeconds": {
+      type: "integer",
+      default: 10,
+      description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "minSize": {
+      type: "integer",
+      minimum: 1,
+      maximum: 100,
+      default: 1,
+      description: "The fewest instances.",
+    },
+    "maxSize": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      default: 0,
+      description: "The most instances; 0 for the same as the minimum.",
+    },
+    "scaleOutThreshold": {
+      type: "number",
+      default: 0.7,
+      description: "The utilization, from 0.05 to 1, above which instances are added.",
+    },
+    "scaleInThreshold": {
+      type: "number",
+      default: 0.2,
+      description: "The utilization below which instances are removed.",
+    },
+    "scaleBy": {
+      type: "string",
+      default: "cpu",
+      description: "The scaling metric: cpu, or the capacity of one instance, such as requests:100 (per second) or connections:500.",
+    },
+    "fixedSize": {
+      type: "integer",
+      default: 0,
+      description: "A fixed number of instances; 0 to scale with the load.",
+    },
+    "schedules": {
+      type: "array",
+      default: [],
+      description: "Minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.",
+    },
+    "port": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      default: 0,
+      description: "The port that the load balancers listen on. Only a cluster that serves a VPN route needs none.",
+    },
+    "instancePort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      default: 0,
+      description: "The port that each instance listens on; 0 for the load balancers' port.",
+    },
+    "protocol": {
+      type: "string",
+      default: "http",
+      enum: ["http","tcp"],
+      description: "Whether each request (http) or each connection (tcp) is balanced.",
+    },
+    "healthPath": {
+      type: "string",
+      default: "",
+      description: "The HTTP path of health checks, such as /health; empty to only connect.",
+    },
+    "tlsPort": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      default: 443,
+      description: "The port that serves TLS once the cluster has a domain with a certificate.",
+    },
+    "onlyTls": {
+      type: "boolean",
+      default: false,
+      description: "Whether plain HTTP is redirected to the TLS port.",
+    },
+    "drainSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      default: 60,
+      description: "How long requests may take to finish before an instance or a load balancer stops.",
+    },
+    "requestTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      default: 10,
+      description: "How long a client may take to send the headers of an HTTP request and the first 32 KB of its body.",
+    },
+    "maxConnectionsPerClient": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000000,
+      default: 500,
+      description: "How many connections one IPv4 address or IPv6 /64 may keep open; 0 for no limit.",
+    },
+    "trustedProxies": {
+      type: "array",
+      default: [],
+      description: "Addresses or ranges whose X-Forwarded headers are kept. They are exempt from the connection limit.",
+    },
+    "responseTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      default: 300,
+      description: "How long an instance may stay silent before or during an HTTP response.",
+    },
+    "idleTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      default: 3600,
+      description: "How long a WebSocket or a TCP connection may stay without traffic.",
+    },
+    "healthHost": {
+      type: "string",
+      default: "",
+      description: "The Host header of health checks; empty for the cluster's first domain.",
+    },
+    "healthStatus": {
+      type: "string",
+      default: "200-399",
+      description: "The statuses that pass a health check, such as 200-399,401.",
+    },
+    "healthIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 300,
+      default: 1,
+      description: "The time between the checks of a healthy instance.",
+    },
+    "healthTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 60,
+      default: 5,
+      description: "How long an instance may take to answer a check.",
+    },
+    "stickySessions": {
+      type: "boolean",
+      default: false,
+      description: "Whether a cookie keeps each browser on one instance. Only for HTTP.",
+    },
+    "proxyProtocol": {
+      type: "string",
+      default: "off",
+      enum: ["off","v1","v2"],
+      description: "The PROXY header that gives instances the client's address. Only for TCP.",
+    },
+    "floatingAddress": {
+      type: "string",
+      default: "",
+      description: "A free IPv4 address in the workers' subnet that one load balancer holds, and that another takes over when it fails; empty for none.",
+    },
+    "startupTimeoutSeconds": {
+      type: "integer",
+      default: 0,
+      description: "How long an instance may take from its start to its first passed health check; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "unhealthyTimeoutSeconds": {
+      type: "integer",
+      default: 0,
+      description: "How long an instance that was healthy may fail its checks before it is replaced; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "releaseCommand": {
+      type: "string",
+      default: "",
+      description: "A command, such as a migration, that runs once in a container of each new version before its first instance starts; empty for none.",
+    },
+    "releaseTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 86400,
+      default: 600,
+      description: "How long the release command may take, including the download of its image.",
+    },
+    "rollout.mode": {
+      type: "string",
+      default: "lazy",
+      enum: ["lazy","rolling"],
+      description: "Whether an update keeps the running instances (lazy) or replaces them (rolling).",
+    },
+    "rollout.maxSurge": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      default: 1,
+      description: "How many extra instances may run during an update.",
+    },
+    "rollout.minReady": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      default: 10,
+      description: "For how many seconds a new instance must be healthy before an old one stops.",
+    },
+    "rollout.canary": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      default: 0,
+      description: "How many instances are replaced before the update pauses; 0 for all.",
+    },
+    "rollout.maxUnavailable": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      default: 0,
+      description: "How many instances may be missing during a rolling update. It must be at least 1 if the surge is 0.",
+    },
+    "rebalance": {
+      type: "boolean",
+      default: true,
+      description: "Whether instances are moved to keep them spread over zones and workers.",
+    },
+    "dnsName": {
+      type: "string",
+      default: "",
+      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.",
+    },
+    "createBastion": {
+      type: "boolean",
+      default: false,
+      description: "Whether the network gets an SSH bastion.",
+    },
+    "bastionImage": {
+      type: "string",
+      default: "",
+      description: "The bastion's image, which needs OpenSSH; empty for the cluster's image.",
+    },
+    "bastionPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      default: 0,
+      description: "The worker's port for the bastion; 0 for a free port.",
+    },
+    "vpnRoute": {
+      type: "string",
+      default: "",
+      description: "The route in which each instance, as a worker, gets an inbound; empty for none.",
+    },
+    "masquerade": {
+      type: "string",
+      default: "",
+      description: "The site that these inbounds masquerade as.",
+    },
+    "blockTorrents": {
+      type: "boolean",
+      default: false,
+      description: "Whether these inbounds block BitTorrent.",
+    },
     "server.host": {"type":"string","required":true,"description":"Its address or host name."},
     "server.port": {"type":"integer","minimum":1,"maximum":65535,"description":"Default: 22."},
-    "server.user": {"type":"string","description":"root, the default, or a user who may use sudo."},
-    "server.password": {"type":"string","description":"The user's password, unless privateKey is given."},
-    "server.privateKey": {"type":"string","description":"The user's private key, unless password is given."},
-    "server.hostKey": {"type":"string","description":"The fingerprint, SHA256:…. Without it the request is refused with the one that the server shows."},
-    "link.address": {"type":"string","required":true,"description":"HOST[:PORT] of one of its masters."},
+    "server.user": {
+      type: "string",
+      description: "root, the default, or a user who may use sudo.",
+    },
+    "server.password": {
+      type: "string",
+      description: "The user's password, unless privateKey is given.",
+    },
+    "server.privateKey": {
+      type: "string",
+      description: "The user's private key, unless password is given.",
+    },
+    "server.hostKey": {
+      type: "string",
+      description: "The fingerprint, SHA256:…. Without it the request is refused with the fingerprint that the server presents.",
+    },
+    "link.address": {
+      type: "string",
+      required: true,
+      description: "HOST[:PORT] of one of its masters.",
+    },
     "link.otherAddresses": {"type":"array","description":"Up to seven more addresses."},
-    "link.caDigest": {"type":"string","required":true,"description":"The SHA-256 of its CA, as 'covey cluster show' prints it there."},
+    "link.caDigest": {
+      type: "string",
+      required: true,
+      description: "The SHA-256 of its CA, as 'covey cluster show' prints it there.",
+    },
     "link.token": {"type":"string","required":true,"description":"An API token of that cluster."},
-    "link.adminPassword": {"type":"string","description":"The first password of a new cluster, which the action password then shows once."},
+    "link.adminPassword": {
+      type: "string",
+      description: "The first password of a new cluster, which the action password then shows once.",
+    },
   },
   UpdateClusterRequest: {
     "name": {"type":"string","description":"The cluster's name."},
     "labels": {"type":"object","description":"Labels to set; null removes one."},
-    "environment": {"type":"object","description":"Variables of each instance; null removes one."},
-    "secrets": {"type":"object","description":"Names of secrets by the variable or the absolute file path that holds them in a container; null removes one."},
-    "userData": {"type":"string","description":"A script that runs first if it begins with #!, else input for cloud-init."},
-    "cloud": {"type":"string","description":"Name or id of the cloud to run in. Default: the cluster's own workers."},
-    "provider": {"type":"string","description":"workers or openstack. Default: openstack if a cloud is named."},
-    "image": {"type":"string","description":"id or name"},
-    "flavor": {"type":"string","description":"id or name"},
-    "backendNetwork": {"type":"string","description":"that its instances are in; empty for none, in a cloud for its usual one"},
-    "keypair": {"type":"string","description":"whose key can log in to them; of the cloud if it runs there"},
-    "capabilities": {"type":"array","description":"Linux capabilities that containers keep beyond the default"},
-    "maxProcesses": {"type":"integer","description":"limit on the processes and threads of a container"},
-    "command": {"type":"array","description":"what each instance runs; empty for the image's command"},
-    "zone": {"type":"string","description":"only workers of this zone; empty for any"},
-    "minSize": {"type":"integer","description":"the fewest instances"},
-    "maxSize": {"type":"integer","description":"0 for the same as minSize"},
-    "scaleOutThreshold": {"type":"number","description":"utilization, from 0 to 1, above which instances are added"},
-    "scaleInThreshold": {"type":"number","description":"utilization below which instances are removed"},
-    "scaleBy": {"type":"string","description":"cpu, or the capacity of one instance, such as requests:100 or connections:500"},
-    "fixedSize": {"type":"integer","description":"a fixed instance count; 0 to autoscale"},
-    "schedules": {"type":"array","description":"minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'"},
-    "port": {"type":"integer","description":"that the load balancers listen on"},
-    "instancePort": {"type":"integer","description":"0 for the same as port"},
-    "protocol": {"type":"string","description":"http balances each request, tcp each connection"},
-    "healthPath": {"type":"string","description":"HTTP path for health checks; empty to only connect"},
-    "tlsPort": {"type":"integer","description":"that serves TLS once the cluster has a domain"},
-    "onlyTls": {"type":"boolean","description":"whether plain HTTP is redirected to TLS"},
-    "drainSeconds": {"type":"integer","description":"how long requests may take to finish before an instance or load balancer stops"},
-    "requestTimeoutSeconds": {"type":"integer","description":"how long a client may take to send its HTTP request"},
-    "maxConnectionsPerClient": {"type":"integer","description":"open connections from one address; 0 for no limit"},
-    "trustedProxies": {"type":"array","description":"addresses or ranges whose forwarded headers are kept"},
-    "healthHost": {"type":"string","description":"the Host header of health checks; empty for the cluster's first domain"},
-    "healthStatus": {"type":"string","description":"the statuses that pass a health check, such as 200-399,401"},
-    "healthIntervalSeconds": {"type":"integer","description":"time between the checks of a healthy instance"},
-    "healthTimeoutSeconds": {"type":"integer","description":"how long an instance may take to answer a check"},
-    "stickySessions": {"type":"boolean","description":"whether a cookie keeps each browser on one instance"},
-    "proxyProtocol": {"type":"string","description":"off, v1 or v2: the PROXY header that gives a tcp cluster the client's address"},
-    "floatingAddress": {"type":"string","description":"a free IPv4 address in the workers' subnet, which one load balancer holds; empty for none"},
-    "dnsName": {"type":"string","description":"a full name, or a label in Covey's or the cloud's DNS zone; empty for its name"},
-    "createBastion": {"type":"boolean","description":"whether its network gets an SSH bastion"},
-    "bastionImage": {"type":"string","description":"id or name; empty for that of the others"},
-    "bastionPort": {"type":"integer","description":"the worker's port for the bastion; 0 for a free one"},
-    "vpnRoute": {"type":"string","description":"id or name of the route that its instances carry inbounds of; empty for none"},
-    "masquerade": {"type":"string","description":"the site that these inbounds look like"},
-    "blockTorrents": {"type":"boolean","description":"whether its inbounds block BitTorrent"},
-    "responseTimeoutSeconds": {"type":"integer","description":"how long an instance may stay silent before or during an HTTP response"},
-    "idleTimeoutSeconds": {"type":"integer","description":"how long a WebSocket or a TCP connection may stay without traffic"},
-    "startupTimeoutSeconds": {"type":"integer","description":"how long an instance may take to become healthy; 0 for 120, in a cloud 600"},
-    "unhealthyTimeoutSeconds": {"type":"integer","description":"how long it may then fail its checks before it is replaced; 0 for the same default"},
-    "shutdownSeconds": {"type":"integer","description":"how long a drained instance has between SIGTERM and SIGKILL"},
-    "releaseCommand": {"type":"string","description":"runs once from each new version before its first instance starts; empty for none"},
-    "releaseTimeoutSeconds": {"type":"integer","description":"how long the release command may take"},
-    "rollout.mode": {"type":"string","description":"lazy keeps existing instances; rolling replaces them"},
-    "rollout.maxSurge": {"type":"integer","description":"extra instances during an update"},
-    "rollout.minReady": {"type":"integer","description":"seconds that a new instance must be healthy before an old one stops"},
-    "rollout.canary": {"type":"integer","description":"how many are replaced before the update pauses; 0 for all"},
-    "rollout.maxUnavailable": {"type":"integer","description":"how many may be missing during an update"},
-    "rebalance": {"type":"boolean","description":"whether instances move to stay spread over zones and workers"},
-    "rolloutOverride.mode": {"type":"string","description":"lazy keeps existing instances; rolling replaces them"},
-    "rolloutOverride.maxSurge": {"type":"integer","description":"extra instances during an update"},
-    "rolloutOverride.minReady": {"type":"integer","description":"seconds that a new instance must be healthy before an old one stops"},
-    "rolloutOverride.canary": {"type":"integer","description":"how many are replaced before the update pauses; 0 for all"},
-    "rolloutOverride.maxUnavailable": {"type":"integer","description":"how many may be missing during an update"},
+    "provider": {
+      type: "string",
+      description: "workers or openstack. Default: openstack if a cloud is named.",
+    },
+    "cloud": {
+      type: "string",
+      description: "Name or id of the cloud to run in; empty for the cluster's own workers.",
+    },
+    "image": {"type":"string","description":"The image of each instance, by name or id."},
+    "flavor": {
+      type: "string",
+      description: "The flavor (processors, memory and disk) of each instance, by name or id.",
+    },
+    "backendNetwork": {
+      type: "string",
+      description: "The network to attach to. Empty stands for none, and in a cloud for the cloud's default network.",
+    },
+    "keypair": {
+      type: "string",
+      description: "The keypair that can log in as root; empty for none.",
+    },
+    "capabilities": {
+      type: "array",
+      description: "Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo.",
+    },
+    "maxProcesses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 4194304,
+      description: "The limit on the processes and threads of a container.",
+    },
+    "command": {
+      type: "array",
+      description: "What a container runs; empty for its image's command.",
+    },
+    "environment": {"type":"object","description":"Variables of a container; null removes one."},
+    "secrets": {
+      type: "object",
+      description: "Names of secrets by the variable or the absolute file path that holds them in a container; null removes one.",
+    },
+    "userData": {
+      type: "string",
+      description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
+    },
+    "zone": {
+      type: "string",
+      description: "Only workers of this zone run the instances; empty for any zone.",
+    },
+    "shutdownSeconds": {
+      type: "integer",
+      description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "minSize": {"type":"integer","minimum":1,"maximum":100,"description":"The fewest instances."},
+    "maxSize": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "The most instances; 0 for the same as the minimum.",
+    },
+    "scaleOutThreshold": {
+      type: "number",
+      description: "The utilization, from 0.05 to 1, above which instances are added.",
+    },
+    "scaleInThreshold": {
+      type: "number",
+      description: "The utilization below which instances are removed.",
+    },
+    "scaleBy": {
+      type: "string",
+      description: "The scaling metric: cpu, or the capacity of one instance, such as requests:100 (per second) or connections:500.",
+    },
+    "fixedSize": {
+      type: "integer",
+      description: "A fixed number of instances; 0 to scale with the load.",
+    },
+    "schedules": {
+      type: "array",
+      description: "Minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.",
+    },
+    "port": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The port that the load balancers listen on. Only a cluster that serves a VPN route needs none.",
+    },
+    "instancePort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The port that each instance listens on; 0 for the load balancers' port.",
+    },
+    "protocol": {
+      type: "string",
+      enum: ["http","tcp"],
+      description: "Whether each request (http) or each connection (tcp) is balanced.",
+    },
+    "healthPath": {
+      type: "string",
+      description: "The HTTP path of health checks, such as /health; empty to only connect.",
+    },
+    "tlsPort": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      description: "The port that serves TLS once the cluster has a domain with a certificate.",
+    },
+    "onlyTls": {
+      type: "boolean",
+      description: "Whether plain HTTP is redirected to the TLS port.",
+    },
+    "drainSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "How long requests may take to finish before an instance or a load balancer stops.",
+    },
+    "requestTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      description: "How long a client may take to send the headers of an HTTP request and the first 32 KB of its body.",
+    },
+    "maxConnectionsPerClient": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000000,
+      description: "How many connections one IPv4 address or IPv6 /64 may keep open; 0 for no limit.",
+    },
+    "trustedProxies": {
+      type: "array",
+      description: "Addresses or ranges whose X-Forwarded headers are kept. They are exempt from the connection limit.",
+    },
+    "responseTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      description: "How long an instance may stay silent before or during an HTTP response.",
+    },
+    "idleTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      description: "How long a WebSocket or a TCP connection may stay without traffic.",
+    },
+    "healthHost": {
+      type: "string",
+      description: "The Host header of health checks; empty for the cluster's first domain.",
+    },
+    "healthStatus": {
+      type: "string",
+      description: "The statuses that pass a health check, such as 200-399,401.",
+    },
+    "healthIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 300,
+      description: "The time between the checks of a healthy instance.",
+    },
+    "healthTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 60,
+      description: "How long an instance may take to answer a check.",
+    },
+    "stickySessions": {
+      type: "boolean",
+      description: "Whether a cookie keeps each browser on one instance. Only for HTTP.",
+    },
+    "proxyProtocol": {
+      type: "string",
+      enum: ["off","v1","v2"],
+      description: "The PROXY header that gives instances the client's address. Only for TCP.",
+    },
+    "floatingAddress": {
+      type: "string",
+      description: "A free IPv4 address in the workers' subnet that one load balancer holds, and that another takes over when it fails; empty for none.",
+    },
+    "startupTimeoutSeconds": {
+      type: "integer",
+      description: "How long an instance may take from its start to its first passed health check; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "unhealthyTimeoutSeconds": {
+      type: "integer",
+      description: "How long an instance that was healthy may fail its checks before it is replaced; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "releaseCommand": {
+      type: "string",
+      description: "A command, such as a migration, that runs once in a container of each new version before its first instance starts; empty for none.",
+    },
+    "releaseTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 86400,
+      description: "How long the release command may take, including the download of its image.",
+    },
+    "rollout.mode": {
+      type: "string",
+      enum: ["lazy","rolling"],
+      description: "Whether an update keeps the running instances (lazy) or replaces them (rolling).",
+    },
+    "rollout.maxSurge": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many extra instances may run during an update.",
+    },
+    "rollout.minReady": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "For how many seconds a new instance must be healthy before an old one stops.",
+    },
+    "rollout.canary": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances are replaced before the update pauses; 0 for all.",
+    },
+    "rollout.maxUnavailable": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances may be missing during a rolling update. It must be at least 1 if the surge is 0.",
+    },
+    "rebalance": {
+      type: "boolean",
+      description: "Whether instances are moved to keep them spread over zones and workers.",
+    },
+    "dnsName": {
+      type: "string",
+      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.",
+    },
+    "createBastion": {"type":"boolean","description":"Whether the network gets an SSH bastion."},
+    "bastionImage": {
+      type: "string",
+      description: "The bastion's image, which needs OpenSSH; empty for the cluster's image.",
+    },
+    "bastionPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The worker's port for the bastion; 0 for a free port.",
+    },
+    "vpnRoute": {
+      type: "string",
+      description: "The route in which each instance, as a worker, gets an inbound; empty for none.",
+    },
+    "masquerade": {"type":"string","description":"The site that these inbounds masquerade as."},
+    "blockTorrents": {"type":"boolean","description":"Whether these inbounds block BitTorrent."},
+    "rolloutOverride.mode": {
+      type: "string",
+      enum: ["lazy","rolling"],
+      description: "Whether an update keeps the running instances (lazy) or replaces them (rolling).",
+    },
+    "rolloutOverride.maxSurge": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many extra instances may run during an update.",
+    },
+    "rolloutOverride.minReady": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "For how many seconds a new instance must be healthy before an old one stops.",
+    },
+    "rolloutOverride.canary": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances are replaced before the update pauses; 0 for all.",
+    },
+    "rolloutOverride.maxUnavailable": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances may be missing during a rolling update. It must be at least 1 if the surge is 0.",
+    },
     "profileTitle": {"type":"string","description":"The title that users' apps show."},
     "supportUrl": {"type":"string","description":"Where users are sent for help; empty for none."},
-    "timeZone": {"type":"string","description":"The time zone of users' dates and resets, such as Europe/Berlin."},
-    "guestAllowedNetworks": {"type":"array","description":"Private address ranges (CIDR) that every instance can reach."},
-    "operatorAddresses": {"type":"array","description":"The ranges (CIDR) in which operators may choose floating addresses and ranges of networks."},
-    "electionTimeoutMillis": {"type":"integer","description":"How long the active master may be silent before the others elect a new one: 500 to 30000."},
-    "nodeTimeoutMillis": {"type":"integer","description":"How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five times as long."},
-    "singletonLeaseMillis": {"type":"integer","description":"How long a singleton keeps running while its worker reaches no master: 8000 to 300000. It starts elsewhere a few seconds later."},
-    "restartTimeoutMillis": {"type":"integer","description":"How long a node may stay away after it has announced a restart or a shutdown: 30000 to 3600000."},
-    "shutdownPolicy": {"type":"string","enum":["migrate","wait"],"description":"Whether singletons migrate before their worker reboots or powers off, or wait for it."},
-    "subscriptionUrls": {"type":"array","description":"The only addresses that users are given, such as https://example.org/path. New links name the first. Empty for the masters' own address."},
-    "subscriptionPort": {"type":"integer","minimum":0,"maximum":65535,"description":"A port that serves nothing but subscriptions, on masters and on the nodes that a subscription URL names; 0 for none."},
-    "consoleNetworks": {"type":"array","description":"The only networks that masters serve the console and the API to; empty for all."},
+    "timeZone": {
+      type: "string",
+      description: "The time zone of users' dates and resets, such as Europe/Berlin.",
+    },
+    "guestAllowedNetworks": {
+      type: "array",
+      description: "Private address ranges (CIDR) that every instance can reach.",
+    },
+    "operatorAddresses": {
+      type: "array",
+      description: "The ranges (CIDR) in which operators may choose floating addresses and ranges of networks.",
+    },
+    "electionTimeoutMillis": {
+      type: "integer",
+      description: "How long the active master may be unresponsive before the others elect a new one: 500 to 30000.",
+    },
+    "nodeTimeoutMillis": {
+      type: "integer",
+      description: "How long a node may be unresponsive before it is lost: 12000 to 300000. A slow node gets five times as long.",
+    },
+    "singletonLeaseMillis": {
+      type: "integer",
+      description: "How long a singleton keeps running while its worker reaches no master: 8000 to 300000. It starts elsewhere a few seconds later.",
+    },
+    "restartTimeoutMillis": {
+      type: "integer",
+      description: "How long a node may stay offline after it has announced a restart or a shutdown: 30000 to 3600000.",
+    },
+    "shutdownPolicy": {
+      type: "string",
+      enum: ["migrate","wait"],
+      description: "Whether singletons migrate before their worker reboots or powers off, or wait for it.",
+    },
+    "subscriptionUrls": {
+      type: "array",
+      description: "The only addresses that users are given, such as https://example.org/path. New subscription URLs use the first address. Empty for the masters' own address.",
+    },
+    "subscriptionPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "A port that serves nothing but subscriptions, on masters and on the nodes that a subscription URL names; 0 for none.",
+    },
+    "consoleNetworks": {
+      type: "array",
+      description: "The only networks that masters serve the console and the API to; empty for all.",
+    },
   },
   UpdateOwnClusterRequest: {
     "name": {"type":"string","description":"A new name."},
     "profileTitle": {"type":"string","description":"The title that users' apps show."},
     "supportUrl": {"type":"string","description":"Where users are sent for help; empty for none."},
-    "timeZone": {"type":"string","description":"The time zone of users' dates and resets, such as Europe/Berlin."},
-    "guestAllowedNetworks": {"type":"array","description":"Private address ranges (CIDR) that every instance can reach."},
-    "operatorAddresses": {"type":"array","description":"The ranges (CIDR) in which operators may choose floating addresses and ranges of networks."},
-    "electionTimeoutMillis": {"type":"integer","description":"How long the active master may be silent before the others elect a new one: 500 to 30000."},
-    "nodeTimeoutMillis": {"type":"integer","description":"How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five times as long."},
-    "singletonLeaseMillis": {"type":"integer","description":"How long a singleton keeps running while its worker reaches no master: 8000 to 300000. It starts elsewhere a few seconds later."},
-    "restartTimeoutMillis": {"type":"integer","description":"How long a node may stay away after it has announced a restart or a shutdown: 30000 to 3600000."},
-    "shutdownPolicy": {"type":"string","enum":["migrate","wait"],"description":"Whether singletons migrate before their worker reboots or powers off, or wait for it."},
-    "subscriptionUrls": {"type":"array","description":"The only addresses that users are given, such as https://example.org/path. New links name the first. Empty for the masters' own address."},
-    "subscriptionPort": {"type":"integer","minimum":0,"maximum":65535,"description":"A port that serves nothing but subscriptions, on masters and on the nodes that a subscription URL names; 0 for none."},
-    "consoleNetworks": {"type":"array","description":"The only networks that masters serve the console and the API to; empty for all."},
-    "trustedProxies": {"type":"array","description":"The networks of proxies whose X-Forwarded-For header names the client."},
+    "timeZone": {
+      type: "string",
+      description: "The time zone of users' dates and resets, such as Europe/Berlin.",
+    },
+    "guestAllowedNetworks": {
+      type: "array",
+      description: "Private address ranges (CIDR) that every instance can reach.",
+    },
+    "operatorAddresses": {
+      type: "array",
+      description: "The ranges (CIDR) in which operators may choose floating addresses and ranges of networks.",
+    },
+    "electionTimeoutMillis": {
+      type: "integer",
+      description: "How long the active master may be unresponsive before the others elect a new one: 500 to 30000.",
+    },
+    "nodeTimeoutMillis": {
+      type: "integer",
+      description: "How long a node may be unresponsive before it is lost: 12000 to 300000. A slow node gets five times as long.",
+    },
+    "singletonLeaseMillis": {
+      type: "integer",
+      description: "How long a singleton keeps running while its worker reaches no master: 8000 to 300000. It starts elsewhere a few seconds later.",
+    },
+    "restartTimeoutMillis": {
+      type: "integer",
+      description: "How long a node may stay offline after it has announced a restart or a shutdown: 30000 to 3600000.",
+    },
+    "shutdownPolicy": {
+      type: "string",
+      enum: ["migrate","wait"],
+      description: "Whether singletons migrate before their worker reboots or powers off, or wait for it.",
+    },
+    "subscriptionUrls": {
+      type: "array",
+      description: "The only addresses that users are given, such as https://example.org/path. New subscription URLs use the first address. Empty for the masters' own address.",
+    },
+    "subscriptionPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "A port that serves nothing but subscriptions, on masters and on the nodes that a subscription URL names; 0 for none.",
+    },
+    "consoleNetworks": {
+      type: "array",
+      description: "The only networks that masters serve the console and the API to; empty for all.",
+    },
+    "trustedProxies": {
+      type: "array",
+      description: "The networks of proxies whose X-Forwarded-For header names the client.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   LocateMastersRequest: {
-    "credentialHash": {"type":"string","required":true,"description":"The SHA-256 of a valid API token or session cookie, in hex."},
+    "credentialHash": {
+      type: "string",
+      required: true,
+      description: "The SHA-256 of a valid API token or session cookie, in hex.",
+    },
   },
   ConfigWriteRequest: {
-    "action": {"type":"string","required":true,"enum":["put","mkdir","update","rename","delete","revert","append"],"description":"The kind of change."},
-    "path": {"type":"string","required":true,"description":"Relative to the root of the configuration files."},
-    "content": {"type":"string","description":"For put: the whole file in base64, at most 1 MiB before encoding. For append: what is added to its current end."},
-    "expectedDigest": {"type":"string","description":"Refuses the change unless the file has this SHA-256. An empty string requires that the path does not exist. For rename, it applies to the target."},
+    "action": {
+      type: "string",
+      required: true,
+      enum: ["put","mkdir","update","rename","delete","revert","append"],
+      description: "The kind of change.",
+    },
+    "path": {
+      type: "string",
+      required: true,
+      description: "Relative to the root of the configuration files.",
+    },
+    "content": {
+      type: "string",
+      description: "For put: the whole file in base64, at most 1 MiB before encoding. For append: what is added to its current end.",
+    },
+    "expectedDigest": {
+      type: "string",
+      description: "Refuses the change unless the file has this SHA-256. An empty string requires that the path does not exist. For rename, it applies to the target.",
+    },
     "target": {"type":"string","description":"For rename: the new path."},
-    "version": {"type":"integer","description":"For revert: the version to restore. Defaults to the last different content."},
+    "version": {
+      type: "integer",
+      description: "For revert: the version to restore. Defaults to the last different content.",
+    },
     "mode": {"type":"integer","description":"Permission bits, at most octal 777."},
     "owner": {"type":"string","enum":["root","covey"],"description":"The user who owns it."},
     "group": {"type":"string","enum":["root","covey"],"description":"The group that owns it."},
     "modifiedAt": {"type":"string","description":"Its modification time."},
   },
   ConfigRuleRequest: {
-    "path": {"type":"string","required":true,"description":"A file or directory; empty for the root directory."},
+    "path": {
+      type: "string",
+      required: true,
+      description: "A file or directory; empty for the root directory.",
+    },
     "readers": {"type":"string","enum":["all","masters"],"description":"Defaults to all."},
     "writers": {"type":"string","enum":["all","masters"],"description":"Defaults to masters."},
-    "suffix": {"type":"string","description":"Limits both commands to file names with this ending."},
-    "check": {"type":"string","description":"Shell command that must accept $FILE. It runs as root on the active master."},
-    "onChange": {"type":"string","description":"Shell command that nodes run as root after a change."},
-    "nodes": {"type":"array","description":"Where onChange runs: masters, workers, LABEL=VALUE or node names. Defaults to all."},
+    "suffix": {
+      type: "string",
+      description: "Limits both commands to file names with this ending.",
+    },
+    "check": {
+      type: "string",
+      description: "Shell command that must accept $FILE. It runs as root on the active master.",
+    },
+    "onChange": {
+      type: "string",
+      description: "Shell command that nodes run as root after a change.",
+    },
+    "nodes": {
+      type: "array",
+      description: "Where onChange runs: masters, workers, LABEL=VALUE or node names. Defaults to all.",
+    },
   },
   SetMailServerRequest: {
     "server": {"type":"string","required":true,"description":"The SMTP server's host name."},
-    "port": {"type":"integer","minimum":1,"maximum":65535,"description":"Default: the usual one for the security setting."},
-    "security": {"type":"string","enum":["starttls","tls","none"],"description":"Default: STARTTLS."},
+    "port": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      description: "Default: the usual one for the security setting.",
+    },
+    "security": {
+      type: "string",
+      enum: ["starttls","tls","none"],
+      description: "Default: STARTTLS.",
+    },
     "user": {"type":"string","description":"The name to log in with, if any."},
-    "password": {"type":"string","description":"Default: the stored one, if server and user are unchanged."},
+    "password": {
+      type: "string",
+      description: "Default: the stored one, if server and user are unchanged.",
+    },
     "from": {"type":"string","required":true,"description":"The sender's address."},
     "to": {"type":"array","required":true,"description":"The recipients."},
   },
   CreateWebhookRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "url": {"type":"string","description":"Where messages are posted. Only its host is shown afterwards, because the rest is often secret."},
-    "secret": {"type":"string","description":"What messages are signed with: whsec_ and 24-64 bytes in base64."},
-    "events": {"type":"boolean","default":true,"description":"Whether it receives the cluster's events."},
-    "severity": {"type":"string","default":"warning","enum":["notice","warning","alarm"],"description":"The lowest severity of the cluster's events that it receives."},
-    "audit": {"type":"boolean","default":false,"description":"Whether it receives the entries of the audit log."},
-    "users": {"type":"boolean","default":false,"description":"Whether it receives users' events: first connected, near the limit, limited, expiring and expired."},
-    "types": {"type":"array","default":[],"description":"The only types of message that it receives, such as node_lost or audit.user.*. Empty for all."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "url": {
+      type: "string",
+      description: "Where messages are posted. Only its host is shown afterwards, because the rest is often secret.",
+    },
+    "secret": {
+      type: "string",
+      description: "What messages are signed with: whsec_ and 24-64 bytes in base64.",
+    },
+    "events": {
+      type: "boolean",
+      default: true,
+      description: "Whether it receives the cluster's events.",
+    },
+    "severity": {
+      type: "string",
+      default: "warning",
+      enum: ["notice","warning","alarm"],
+      description: "The lowest severity of the cluster's events that it receives.",
+    },
+    "audit": {
+      type: "boolean",
+      default: false,
+      description: "Whether it receives the entries of the audit log.",
+    },
+    "users": {
+      type: "boolean",
+      default: false,
+      description: "Whether it receives users' events: first connected, near the limit, limited, expiring and expired.",
+    },
+    "types": {
+      type: "array",
+      default: [],
+      description: "The only types of message that it receives, such as node_lost or audit.user.*. Empty for all.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateWebhookRequest: {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
-    "url": {"type":"string","description":"Where messages are posted. Only its host is shown afterwards, because the rest is often secret."},
-    "secret": {"type":"string","description":"What messages are signed with: whsec_ and 24-64 bytes in base64."},
+    "url": {
+      type: "string",
+      description: "Where messages are posted. Only its host is shown afterwards, because the rest is often secret.",
+    },
+    "secret": {
+      type: "string",
+      description: "What messages are signed with: whsec_ and 24-64 bytes in base64.",
+    },
     "events": {"type":"boolean","description":"Whether it receives the cluster's events."},
-    "severity": {"type":"string","enum":["notice","warning","alarm"],"description":"The lowest severity of the cluster's events that it receives."},
+    "severity": {
+      type: "string",
+      enum: ["notice","warning","alarm"],
+      description: "The lowest severity of the cluster's events that it receives.",
+    },
     "audit": {"type":"boolean","description":"Whether it receives the entries of the audit log."},
-    "users": {"type":"boolean","description":"Whether it receives users' events: first connected, near the limit, limited, expiring and expired."},
-    "types": {"type":"array","description":"The only types of message that it receives, such as node_lost or audit.user.*. Empty for all."},
+    "users": {
+      type: "boolean",
+      description: "Whether it receives users' events: first connected, near the limit, limited, expiring and expired.",
+    },
+    "types": {
+      type: "array",
+      description: "The only types of message that it receives, such as node_lost or audit.user.*. Empty for all.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   BulkRequest: {
-    "action": {"type":"string","required":true,"description":"'create', 'update', 'delete', or the verb of an action."},
+    "action": {
+      type: "string",
+      required: true,
+      description: "'create', 'update', 'delete', or the verb of an action.",
+    },
     "items": {"type":"array","description":"The resources, each with a result of its own."},
     "filter": {"type":"string","description":"Selects existing resources, as it does in a list."},
-    "body": {"type":"object","description":"The body that a single write would have, for each resource whose item has none."},
-    "csv": {"type":"string","description":"For the action 'csv', instead of items: a file of up to 1.5 MB whose rows are created, or updated by name."},
+    "body": {
+      type: "object",
+      description: "The body that a single write would have, for each resource whose item has none.",
+    },
+    "csv": {
+      type: "string",
+      description: "For the action 'csv', instead of items: a file of up to 1.5 MB whose rows are created, or updated by name.",
+    },
   },
   SetSyslogRequest: {
-    "url": {"type":"string","required":true,"description":"tls://HOST[:PORT], by default port 6514, or tcp://HOST[:PORT], by default port 514."},
+    "url": {
+      type: "string",
+      required: true,
+      description: "tls://HOST[:PORT], by default port 6514, or tcp://HOST[:PORT], by default port 514.",
+    },
   },
   SetTimeRequest: {
-    "time": {"type":"string","description":"The right time. The request is refused if the active master's clock differs from it by more than five minutes."},
+    "time": {
+      type: "string",
+      description: "The right time. The request is refused if the active master's clock differs from it by more than five minutes.",
+    },
   },
   SetVirtualIpRequest: {
-    "address": {"type":"string","required":true,"description":"An IPv4 address in every master's subnet."},
+    "address": {
+      type: "string",
+      required: true,
+      description: "An IPv4 address in every master's subnet.",
+    },
     "interface": {"type":"string","description":"Default: the interface in that subnet."},
   },
   SetDnsNameRequest: {
     "secret": {"type":"string","required":true,"description":"The TSIG key in base64."},
-    "name": {"type":"string","required":true,"description":"The fully qualified name to keep current."},
-    "server": {"type":"string","required":true,"description":"HOST[:PORT] of its zone's primary server."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "The fully qualified name to keep current.",
+    },
+    "server": {
+      type: "string",
+      required: true,
+      description: "HOST[:PORT] of its zone's primary server.",
+    },
     "keyName": {"type":"string","required":true,"description":"The key's name on that server."},
     "algorithm": {"type":"string","description":"Default: hmac-sha256."},
   },
@@ -4890,85 +5599,221 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   },
   SetDnsZoneRequest: {
     "name": {"type":"string","required":true,"description":"The zone's fully qualified name."},
-    "port": {"type":"integer","minimum":1,"maximum":65535,"description":"For UDP and TCP. Default: 53."},
+    "port": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      description: "For UDP and TCP. Default: 53.",
+    },
   },
   ApplyFirewallRequest: {
     "text": {"type":"string","required":true,"description":"the whole configuration"},
-    "baseVersion": {"type":"string","description":"refuse the change unless this is still the confirmed version"},
-    "timeoutSeconds": {"type":"integer","minimum":5,"maximum":60,"description":"time to confirm; 60 if it is left out"},
+    "baseVersion": {
+      type: "string",
+      description: "refuse the change unless this is still the confirmed version",
+    },
+    "timeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 60,
+      description: "time to confirm; 60 if it is left out",
+    },
     "force": {"type":"boolean","description":"apply despite the plan's blockers"},
     "ssh.client": {"type":"string","required":true,"description":"the client's IP address"},
     "ssh.server": {"type":"string","required":true,"description":"the server's IP address"},
-    "ssh.port": {"type":"integer","required":true,"minimum":1,"maximum":65535,"description":"the server's port"},
-    "ssh.ageMillis": {"type":"integer","required":true,"description":"how long ago the session began"},
+    "ssh.port": {
+      type: "integer",
+      required: true,
+      minimum: 1,
+      maximum: 65535,
+      description: "the server's port",
+    },
+    "ssh.ageMillis": {
+      type: "integer",
+      required: true,
+      description: "how long ago the session began",
+    },
   },
   ConfirmFirewallRequest: {
     "version": {"type":"string","description":"refuse unless this is the pending version"},
     "force": {"type":"boolean","description":"skip the checks of the connection and of the nodes"},
     "ssh.client": {"type":"string","required":true,"description":"the client's IP address"},
     "ssh.server": {"type":"string","required":true,"description":"the server's IP address"},
-    "ssh.port": {"type":"integer","required":true,"minimum":1,"maximum":65535,"description":"the server's port"},
-    "ssh.ageMillis": {"type":"integer","required":true,"description":"how long ago the session began"},
+    "ssh.port": {
+      type: "integer",
+      required: true,
+      minimum: 1,
+      maximum: 65535,
+      description: "the server's port",
+    },
+    "ssh.ageMillis": {
+      type: "integer",
+      required: true,
+      description: "how long ago the session began",
+    },
   },
   ConnectNodeRequest: {
-    "role": {"type":"string","description":"worker (the default), master, master,worker, witness or observer."},
-    "purposes": {"type":"array","enum":["vpn","instances","balancer"],"description":"What it may be given as a worker. Default: all."},
-    "installPackages": {"type":"boolean","description":"Whether to install the distribution's packages for these purposes. Default: true."},
+    "role": {
+      type: "string",
+      description: "worker (the default), master, master,worker, witness or observer.",
+    },
+    "purposes": {
+      type: "array",
+      enum: ["vpn","instances","balancer"],
+      description: "What it may be given as a worker. Default: all.",
+    },
+    "installPackages": {
+      type: "boolean",
+      description: "Whether to install the distribution's packages for these purposes. Default: true.",
+    },
     "name": {"type":"string","description":"Default: the server's host name."},
     "zone": {"type":"string","description":"Its failure domain."},
     "server.host": {"type":"string","required":true,"description":"Its address or host name."},
     "server.port": {"type":"integer","minimum":1,"maximum":65535,"description":"Default: 22."},
-    "server.user": {"type":"string","description":"root, the default, or a user who may use sudo."},
-    "server.password": {"type":"string","description":"The user's password, unless privateKey is given."},
-    "server.privateKey": {"type":"string","description":"The user's private key, unless password is given."},
-    "server.hostKey": {"type":"string","description":"The fingerprint, SHA256:…. Without it the request is refused with the one that the server shows."},
+    "server.user": {
+      type: "string",
+      description: "root, the default, or a user who may use sudo.",
+    },
+    "server.password": {
+      type: "string",
+      description: "The user's password, unless privateKey is given.",
+    },
+    "server.privateKey": {
+      type: "string",
+      description: "The user's private key, unless password is given.",
+    },
+    "server.hostKey": {
+      type: "string",
+      description: "The fingerprint, SHA256:…. Without it the request is refused with the fingerprint that the server presents.",
+    },
   },
   UpdateNodeRequest: {
-    "name": {"type":"string","description":"A new name."},
+    "name": {"type":"string","description":"Its name: up to 128 printable characters."},
     "zone": {"type":"string","description":"Its failure domain; empty for none."},
     "links": {"type":"array","description":"The addresses at which other nodes reach it."},
     "publicAddress": {"type":"string","description":"The address that VPN users connect to."},
-    "coefficientMilli": {"type":"integer","minimum":0,"maximum":1000000,"description":"Weight of its traffic in thousandths: 2000 counts it twice."},
-    "availability": {"type":"string","enum":["active","drained","maintenance"],"description":"Whether it takes users and instances."},
-    "standInSeconds": {"type":"integer","minimum":0,"maximum":604800,"description":"10 or more: how long another master must be lost before this worker takes its place. 0: never."},
-    "purposes": {"type":"array","enum":["vpn","instances","balancer"],"description":"What it may be given as a worker. One that is in use cannot be removed."},
+    "coefficientMilli": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000000,
+      description: "The multiplier for users' traffic through it. In thousandths.",
+    },
+    "availability": {
+      type: "string",
+      enum: ["active","drained","maintenance"],
+      description: "Whether it takes users and instances.",
+    },
+    "standInSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 604800,
+      description: "How long a master must be lost, at least 10 seconds, before this worker takes its place; 0 for never. In seconds.",
+    },
+    "purposes": {
+      type: "array",
+      enum: ["vpn","instances","balancer"],
+      description: "What it may be given as a worker. A purpose that is in use cannot be removed.",
+    },
+    "role": {
+      type: "string",
+      description: "Must be its present role; other operations change that.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
-    "role": {"type":"string","description":"Must be its present role; other operations change that."},
   },
   PrepareNodeRequest: {
-    "programs": {"type":"array","enum":["vpn","instances","balancer","machines","backups"],"description":"The work to install programs for. Default: the worker's purposes."},
+    "programs": {
+      type: "array",
+      enum: ["vpn","instances","balancer","machines","backups"],
+      description: "The work to install programs for. Default: the worker's purposes.",
+    },
   },
   AddMasterRequest: {
     "node": {"type":"string","required":true,"description":"Name or id of a worker."},
   },
   CreateJoinStringRequest: {
-    "role": {"type":"string","description":"worker (the default), master, master,worker, witness or observer."},
-    "ttlSeconds": {"type":"integer","minimum":60,"maximum":2592000,"description":"How long it is valid. Default: an hour."},
-    "uses": {"type":"integer","minimum":1,"maximum":1000,"description":"How many machines may join with it. Default: 1."},
+    "role": {
+      type: "string",
+      description: "worker (the default), master, master,worker, witness or observer.",
+    },
+    "ttlSeconds": {
+      type: "integer",
+      minimum: 60,
+      maximum: 2592000,
+      description: "How long it is valid. Default: an hour.",
+    },
+    "uses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 1000,
+      description: "How many machines may join with it. Default: 1.",
+    },
     "cidr": {"type":"string","description":"The range that they must come from. Default: any."},
-    "approval": {"type":"boolean","description":"Whether an administrator must approve each machine."},
-    "purposes": {"type":"array","enum":["vpn","instances","balancer"],"description":"What a worker that joins with it may be given. Default: all."},
+    "approval": {
+      type: "boolean",
+      description: "Whether an administrator must approve each machine.",
+    },
+    "purposes": {
+      type: "array",
+      enum: ["vpn","instances","balancer"],
+      description: "What a worker that joins with it may be given. Default: all.",
+    },
   },
   DecideJoinRequest: {
-    "request": {"type":"string","required":true,"description":"Identifies one of the join string's pending requests."},
+    "request": {
+      type: "string",
+      required: true,
+      description: "Identifies one of the join string's pending requests.",
+    },
   },
   RetryOperationRequest: {
     "server.host": {"type":"string","required":true,"description":"Its address or host name."},
     "server.port": {"type":"integer","minimum":1,"maximum":65535,"description":"Default: 22."},
-    "server.user": {"type":"string","description":"root, the default, or a user who may use sudo."},
-    "server.password": {"type":"string","description":"The user's password, unless privateKey is given."},
-    "server.privateKey": {"type":"string","description":"The user's private key, unless password is given."},
-    "server.hostKey": {"type":"string","description":"The fingerprint, SHA256:…. Without it the request is refused with the one that the server shows."},
+    "server.user": {
+      type: "string",
+      description: "root, the default, or a user who may use sudo.",
+    },
+    "server.password": {
+      type: "string",
+      description: "The user's password, unless privateKey is given.",
+    },
+    "server.privateKey": {
+      type: "string",
+      description: "The user's private key, unless password is given.",
+    },
+    "server.hostKey": {
+      type: "string",
+      description: "The fingerprint, SHA256:…. Without it the request is refused with the fingerprint that the server presents.",
+    },
   },
   ConfirmOperationRequest: {
-    "code": {"type":"string","required":true,"description":"From the email, or from 'covey operation show --code'."},
+    "code": {
+      type: "string",
+      required: true,
+      description: "From the email, or from 'covey operation show --code'.",
+    },
   },
   UpdateBackupScheduleRequest: {
-    "to": {"type":"string","description":"A directory on the active master, or s3://BUCKET/PREFIX."},
-    "everyHours": {"type":"integer","minimum":0,"maximum":336,"description":"0 for on demand only."},
-    "keep": {"type":"integer","minimum":1,"maximum":1000,"description":"How many backups are retained."},
+    "to": {
+      type: "string",
+      description: "A directory on the active master, or s3://BUCKET/PREFIX.",
+    },
+    "everyHours": {
+      type: "integer",
+      minimum: 0,
+      maximum: 336,
+      description: "0 for on demand only.",
+    },
+    "keep": {
+      type: "integer",
+      minimum: 1,
+      maximum: 1000,
+      description: "How many backups are retained.",
+    },
     "passphrase": {"type":"string","description":"Encrypts the backups; a restore needs it."},
-    "endpoint": {"type":"string","description":"For a bucket: the URL of its service. Default: Amazon S3."},
+    "endpoint": {
+      type: "string",
+      description: "For a bucket: the URL of its service. Default: Amazon S3.",
+    },
     "region": {"type":"string","description":"For a bucket: its region."},
     "accessKey": {"type":"string","description":"For a bucket: the id of the access key."},
     "secretKey": {"type":"string","description":"For a bucket: the secret key."},
@@ -4977,44 +5822,88 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "to": {"type":"string","description":"Default: the scheduled destination."},
   },
   StartRotationRequest: {
-    "what": {"type":"string","required":true,"enum":["nodes","authority","database"],"description":"The nodes' keys, the CA, or the key that encrypts the database and its secrets."},
+    "what": {
+      type: "string",
+      required: true,
+      enum: ["nodes","authority","database"],
+      description: "The nodes' keys, the CA, or the key that encrypts the database and its secrets.",
+    },
     "node": {"type":"string","description":"Only this node's key. Default: all."},
   },
   SetAcmeServerRequest: {
-    "directory": {"type":"string","description":"The ACME service's directory URL. Default: Let's Encrypt."},
+    "directory": {
+      type: "string",
+      description: "The ACME service's directory URL. Default: Let's Encrypt.",
+    },
     "email": {"type":"string","description":"Where the service sends notices."},
     "agree": {"type":"boolean","description":"Must be true, to accept the service's terms."},
   },
   UpgradeRequest: {
-    "source": {"type":"string","description":"A directory on the active master, a URL, or \"deb URL SUITE COMPONENT\". Defaults to the source of the last upgrade."},
+    "source": {
+      type: "string",
+      description: "A directory on the active master, a URL, or \"deb URL SUITE COMPONENT\". Defaults to the source of the last upgrade.",
+    },
     "version": {"type":"string","description":"Defaults to the newest version of the source."},
-    "back": {"type":"boolean","description":"Go to an older version. Without a source, nodes use the version that they kept."},
+    "back": {
+      type: "boolean",
+      description: "Go to an older version. Without a source, nodes use the version that they kept.",
+    },
     "nodes": {"type":"array","description":"Only these nodes."},
     "skip": {"type":"array","description":"Not these nodes."},
-    "nodeTimeoutSeconds": {"type":"integer","minimum":10,"maximum":3600,"description":"How long a node may take to be healthy again. Defaults to 180."},
+    "nodeTimeoutSeconds": {
+      type: "integer",
+      minimum: 10,
+      maximum: 3600,
+      description: "How long a node may take to be healthy again. Defaults to 180.",
+    },
   },
   CreateSessionRequest: {
     "name": {"type":"string","required":true,"description":"The administrator's name."},
     "password": {"type":"string","required":true,"description":"The administrator's password."},
-    "code": {"type":"string","description":"From their authenticator app, or a recovery code. If it is needed, the refusal is totp_required."},
+    "code": {
+      type: "string",
+      description: "From their authenticator app, or a recovery code. If it is needed, the refusal is totp_required.",
+    },
   },
   ChangePasswordRequest: {
     "old": {"type":"string","required":true,"description":"The present password."},
     "new": {"type":"string","required":true,"description":"The new one."},
   },
   StartOidcLoginRequest: {
-    "origin": {"type":"string","required":true,"description":"The console's scheme, host and port. The provider sends the browser back to /oidc there."},
+    "origin": {
+      type: "string",
+      required: true,
+      description: "The console's scheme, host and port. The provider sends the browser back to /oidc there.",
+    },
   },
   FinishOidcLoginRequest: {
     "origin": {"type":"string","required":true,"description":"As at the start."},
-    "code": {"type":"string","required":true,"description":"From the query with which the browser came back."},
+    "code": {
+      type: "string",
+      required: true,
+      description: "From the query with which the browser came back.",
+    },
     "state": {"type":"string","required":true,"description":"From the same query."},
   },
   SetOidcRequest: {
-    "issuer": {"type":"string","required":true,"description":"The provider's URL, exactly as it names itself."},
-    "clientId": {"type":"string","required":true,"description":"The id of this cluster's client at the provider."},
-    "clientSecret": {"type":"string","description":"Its secret. Default: the stored one, if the issuer and the client stay the same."},
-    "groupsClaim": {"type":"string","description":"The claim that lists a user's groups. Default: groups."},
+    "issuer": {
+      type: "string",
+      required: true,
+      description: "The provider's URL, exactly as it names itself.",
+    },
+    "clientId": {
+      type: "string",
+      required: true,
+      description: "The id of this cluster's client at the provider.",
+    },
+    "clientSecret": {
+      type: "string",
+      description: "Its secret. Default: the stored one, if the issuer and the client stay the same.",
+    },
+    "groupsClaim": {
+      type: "string",
+      description: "The claim that lists a user's groups. Default: groups.",
+    },
     "roles": {"type":"array","required":true,"description":"Who may log in, and with which role."},
   },
   ReadmitOidcUserRequest: {
@@ -5027,203 +5916,718 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   },
   RemoveTotpRequest: {
     "password": {"type":"string","required":true,"description":"The caller's password."},
-    "code": {"type":"string","required":true,"description":"What the app shows now, or a recovery code."},
+    "code": {
+      type: "string",
+      required: true,
+      description: "What the app shows now, or a recovery code.",
+    },
   },
   SetLoginPolicyRequest: {
-    "requireTotp": {"type":"boolean","required":true,"description":"Whether every administrator needs a second factor."},
+    "requireTotp": {
+      type: "boolean",
+      required: true,
+      description: "Whether every administrator needs a second factor.",
+    },
   },
   CreateAdminRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "role": {"type":"string","enum":["admin","operator","support","viewer","reseller"],"description":"Default: admin."},
-    "password": {"type":"string","description":"Default: a temporary one, which the response shows once."},
-    "maxUsers": {"type":"integer","description":"How many users a reseller may have; 0 for any number."},
-    "maxDataBytes": {"type":"integer","description":"The most traffic of all a reseller's users in a period, and the largest sum of their data limits; 0 for any."},
-    "quotaReset": {"type":"string","description":"When a period of that traffic ends, such as monthly:15, 30d or never. Default: monthly."},
-    "plans": {"type":"array","description":"The only plans that a reseller may sell, on those plans' terms; none for any settings."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "role": {
+      type: "string",
+      enum: ["admin","operator","support","viewer","reseller"],
+      description: "Default: admin.",
+    },
+    "password": {
+      type: "string",
+      description: "Default: a temporary one, which the response shows once.",
+    },
+    "maxUsers": {
+      type: "integer",
+      description: "How many users a reseller may have; 0 for any number.",
+    },
+    "maxDataBytes": {
+      type: "integer",
+      description: "The most traffic of all a reseller's users in a period, and the largest sum of their data limits; 0 for any.",
+    },
+    "quotaReset": {
+      type: "string",
+      description: "When a period of that traffic ends, such as monthly:15, 30d or never. Default: monthly.",
+    },
+    "plans": {
+      type: "array",
+      description: "The only plans that a reseller may sell, on those plans' terms; none for any settings.",
+    },
   },
   UpdateAdminRequest: {
     "name": {"type":"string","description":"A new name."},
-    "role": {"type":"string","enum":["admin","operator","support","viewer","reseller"],"description":"Also limits the tokens that they own."},
-    "maxUsers": {"type":"integer","description":"How many users a reseller may have; 0 for any number."},
-    "maxDataBytes": {"type":"integer","description":"The most traffic of all a reseller's users in a period, and the largest sum of their data limits; 0 for any."},
-    "quotaReset": {"type":"string","description":"When a period of that traffic ends, such as monthly:15, 30d or never. Default: monthly."},
-    "plans": {"type":"array","description":"The only plans that a reseller may sell, on those plans' terms; none for any settings."},
+    "role": {
+      type: "string",
+      enum: ["admin","operator","support","viewer","reseller"],
+      description: "Also limits the tokens that they own.",
+    },
+    "maxUsers": {
+      type: "integer",
+      description: "How many users a reseller may have; 0 for any number.",
+    },
+    "maxDataBytes": {
+      type: "integer",
+      description: "The most traffic of all a reseller's users in a period, and the largest sum of their data limits; 0 for any.",
+    },
+    "quotaReset": {
+      type: "string",
+      description: "When a period of that traffic ends, such as monthly:15, 30d or never. Default: monthly.",
+    },
+    "plans": {
+      type: "array",
+      description: "The only plans that a reseller may sell, on those plans' terms; none for any settings.",
+    },
   },
   CreateTokenRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "role": {"type":"string","enum":["admin","operator","support","viewer","reseller"],"description":"Default: viewer."},
-    "kinds": {"type":"array","description":"Kinds of resources in the plural, such as users, to which it is limited. Default: all."},
-    "verbs": {"type":"array","enum":["read","create","update","delete"],"description":"What it may do. Actions such as a reset count as update. Default: all."},
-    "owner": {"type":"string","description":"The administrator whose role limits it and with whom it ends. Default: the caller; root has none."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "role": {
+      type: "string",
+      enum: ["admin","operator","support","viewer","reseller"],
+      description: "Default: viewer.",
+    },
+    "kinds": {
+      type: "array",
+      description: "Kinds of resources in the plural, such as users, to which it is limited. Default: all.",
+    },
+    "verbs": {
+      type: "array",
+      enum: ["read","create","update","delete"],
+      description: "What it may do. Actions such as a reset count as update. Default: all.",
+    },
+    "owner": {
+      type: "string",
+      description: "The administrator whose role limits it and with whom it ends. Default: the caller; root has none.",
+    },
     "expiresAt": {"type":"string","description":"Default: never."},
   },
   CreateInboundRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "node": {"type":"string","required":true,"description":"Its worker. By id; a request may give names."},
-    "route": {"type":"string","default":"","description":"Its route; empty for none. By id; a request may give names."},
-    "port": {"type":"integer","minimum":1,"maximum":65535,"description":"The TCP port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share one."},
-    "masquerade": {"type":"string","default":"","description":"HOST[:PORT] of the TLS 1.3 site that it looks like. Reality needs one."},
-    "blockTorrents": {"type":"boolean","default":false,"description":"Whether it blocks BitTorrent."},
-    "allowedNetworks": {"type":"array","default":[],"description":"Private address ranges (CIDR) that every user of this inbound can reach."},
-    "ownSite": {"type":"boolean","default":false,"description":"Whether the masquerade is a domain of this cluster. The inbound then shares port 443 with all sites."},
-    "localPort": {"type":"integer","minimum":0,"maximum":65535,"default":0,"description":"The port at 127.0.0.1 of a web server on its worker that serves the masquerade site; 0 for none."},
-    "proxyProtocol": {"type":"boolean","default":false,"description":"Whether the web server at the local port gets each visitor's address in a PROXY header."},
-    "protocol": {"type":"string","default":"vless","enum":["vless","trojan","shadowsocks","vmess"],"description":"Its protocol. VMess is legacy."},
-    "transport": {"type":"string","default":"tcp","enum":["tcp","xhttp","grpc","ws","httpupgrade"],"description":"What carries the protocol; ws is WebSocket."},
-    "security": {"type":"string","enum":["reality","tls","none"],"description":"Its encryption. The default is none for Shadowsocks, reality for VLESS where possible, otherwise tls."},
-    "path": {"type":"string","description":"The HTTP path, or the name of the gRPC service. The default is hard to guess."},
-    "cipher": {"type":"string","description":"The cipher of Shadowsocks. The default is 2022-blake3-aes-128-gcm; those without 2022 are legacy."},
-    "serverNames": {"type":"array","default":[],"description":"The names that apps may ask for; they are given the first. TLS needs one. Reality defaults to the masquerade site."},
-    "advertise": {"type":"array","default":[],"description":"Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME, host=NAME and security=tls as in a URL."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "node": {
+      type: "string",
+      required: true,
+      description: "Its worker. By id; a request may give names.",
+    },
+    "route": {
+      type: "string",
+      default: "",
+      description: "Its route; empty for none. By id; a request may give names.",
+    },
+    "port": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      description: "The TCP port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share one.",
+    },
+    "protocol": {
+      type: "string",
+      default: "vless",
+      enum: ["vless","trojan","shadowsocks","vmess"],
+      description: "Its protocol. VMess is legacy.",
+    },
+    "transport": {
+      type: "string",
+      default: "tcp",
+      enum: ["tcp","xhttp","grpc","ws","httpupgrade"],
+      description: "What carries the protocol; ws is WebSocket.",
+    },
+    "security": {
+      type: "string",
+      enum: ["reality","tls","none"],
+      description: "Its encryption. The default is none for Shadowsocks, reality for VLESS where possible, otherwise tls.",
+    },
+    "path": {
+      type: "string",
+      description: "The HTTP path, or the name of the gRPC service. The default is hard to guess.",
+    },
+    "cipher": {
+      type: "string",
+      description: "The cipher of Shadowsocks. The default is 2022-blake3-aes-128-gcm; those without 2022 are legacy.",
+    },
+    "masquerade": {
+      type: "string",
+      default: "",
+      description: "HOST[:PORT] of the TLS 1.3 site that it looks like. Reality needs one.",
+    },
+    "ownSite": {
+      type: "boolean",
+      default: false,
+      description: "Whether the masquerade is a domain of this cluster. The inbound then shares port 443 with all sites.",
+    },
+    "localPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      default: 0,
+      description: "The port at 127.0.0.1 of a web server on its worker that serves the masquerade site; 0 for none.",
+    },
+    "proxyProtocol": {
+      type: "boolean",
+      default: false,
+      description: "Whether the web server at the local port gets each visitor's address in a PROXY header.",
+    },
+    "serverNames": {
+      type: "array",
+      default: [],
+      description: "The names that apps may ask for; they are given the first. TLS needs one. Reality defaults to the masquerade site.",
+    },
+    "selfSigned": {
+      type: "boolean",
+      default: false,
+      description: "Whether Covey signs its certificate itself, instead of ordering one by ACME.",
+    },
+    "acmeDirectory": {
+      type: "string",
+      default: "",
+      description: "The ACME directory to order from, which accepts its terms. Defaults to that of the masters, or to Let's Encrypt.",
+    },
+    "hops": {
+      type: "array",
+      default: [],
+      description: "Up to four more workers that traffic passes, in order. It leaves at the last. By id; a request may give names.",
+    },
+    "hopMasquerades": {
+      type: "array",
+      default: [],
+      description: "The sites that the hops look like: one for all, or one for each. Defaults to the masquerade.",
+    },
+    "hopPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      default: 0,
+      description: "The TCP port on which hops listen; 0 lets each take a free one.",
+    },
+    "blockTorrents": {
+      type: "boolean",
+      default: false,
+      description: "Whether it blocks BitTorrent.",
+    },
+    "allowSmtp": {
+      type: "boolean",
+      default: false,
+      description: "Whether users can reach TCP port 25. Hosters close servers that send spam.",
+    },
+    "blockedPorts": {
+      type: "array",
+      default: [],
+      description: "Ports and ranges, such as 6881-6889, that users cannot reach over TCP or UDP.",
+    },
+    "blockedDomains": {
+      type: "array",
+      default: [],
+      description: "Domains that users cannot reach, with their subdomains.",
+    },
+    "allowedNetworks": {
+      type: "array",
+      default: [],
+      description: "Private address ranges (CIDR) that every user of this inbound can reach.",
+    },
+    "advertise": {
+      type: "array",
+      default: [],
+      description: "Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME, host=NAME and security=tls as in a URL.",
+    },
     "enabled": {"type":"boolean","default":true,"description":"Whether its worker runs it."},
-    "split": {"type":"string","default":"default","enum":["default","all","except","only"],"description":"What apps send through it: all, all except the split list, or only that. By default its route decides."},
-    "splitList": {"type":"string","default":"","description":"The split list for the modes except and only; empty for none. By id; a request may give names."},
-    "fallback": {"type":"boolean","default":false,"description":"Whether users get it in addition to their usual inbound of the route."},
-    "selfSigned": {"type":"boolean","default":false,"description":"Whether Covey signs its certificate itself, instead of ordering one by ACME."},
-    "acmeDirectory": {"type":"string","default":"","description":"The ACME directory to order from, which accepts its terms. Defaults to that of the masters, or to Let's Encrypt."},
-    "hops": {"type":"array","default":[],"description":"Up to four more workers that traffic passes, in order. It leaves at the last. By id; a request may give names."},
-    "hopMasquerades": {"type":"array","default":[],"description":"The sites that the hops look like: one for all, or one for each. Defaults to the masquerade."},
-    "hopPort": {"type":"integer","minimum":0,"maximum":65535,"default":0,"description":"The TCP port on which hops listen; 0 lets each take a free one."},
-    "allowSmtp": {"type":"boolean","default":false,"description":"Whether users can reach TCP port 25. Hosters close servers that send spam."},
-    "blockedPorts": {"type":"array","default":[],"description":"Ports and ranges, such as 6881-6889, that users cannot reach over TCP or UDP."},
-    "blockedDomains": {"type":"array","default":[],"description":"Domains that users cannot reach, with their subdomains."},
-    "idleTimeoutSeconds": {"type":"integer","minimum":10,"maximum":86400,"default":600,"description":"A silent connection is closed within this time, and not before half of it. In seconds."},
-    "connectionLogSeconds": {"type":"integer","minimum":0,"maximum":604800,"default":0,"description":"How long its worker remembers which user reached which address, up to 7 days; 0 for no log. In seconds."},
+    "split": {
+      type: "string",
+      default: "default",
+      enum: ["default","all","except","only"],
+      description: "What apps send through it: all, all except the split list, or only that. By default its route decides.",
+    },
+    "splitList": {
+      type: "string",
+      default: "",
+      description: "The split list for the modes except and only; empty for none. By id; a request may give names.",
+    },
+    "fallback": {
+      type: "boolean",
+      default: false,
+      description: "Whether users get it in addition to their usual inbound of the route.",
+    },
+    "idleTimeoutSeconds": {
+      type: "integer",
+      minimum: 10,
+      maximum: 86400,
+      default: 600,
+      description: "A silent connection is closed within this time, and not before half of it. In seconds.",
+    },
+    "connectionLogSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 604800,
+      default: 0,
+      description: "How long its worker remembers which user reached which address, up to 7 days; 0 for no log. In seconds.",
+    },
     "certificate": {"type":"string","description":"Your own certificate chain, in PEM."},
     "key": {"type":"string","description":"The key of your own certificate, in PEM."},
     "privateKey": {"type":"string","description":"An existing Reality key, in base64url."},
-    "shortIds": {"type":"array","description":"Existing Reality short ids, each 0-16 hexadecimal digits."},
-    "serverKey": {"type":"string","description":"An existing server key of Shadowsocks 2022, in base64."},
+    "shortIds": {
+      type: "array",
+      description: "Existing Reality short ids, each 0-16 hexadecimal digits.",
+    },
+    "serverKey": {
+      type: "string",
+      description: "An existing server key of Shadowsocks 2022, in base64.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateInboundRequest: {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
-    "route": {"type":"string","description":"Its route; empty for none. By id; a request may give names."},
-    "port": {"type":"integer","minimum":1,"maximum":65535,"description":"The TCP port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share one."},
-    "masquerade": {"type":"string","description":"HOST[:PORT] of the TLS 1.3 site that it looks like. Reality needs one."},
+    "route": {
+      type: "string",
+      description: "Its route; empty for none. By id; a request may give names.",
+    },
+    "port": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      description: "The TCP port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share one.",
+    },
+    "path": {
+      type: "string",
+      description: "The HTTP path, or the name of the gRPC service. The default is hard to guess.",
+    },
+    "masquerade": {
+      type: "string",
+      description: "HOST[:PORT] of the TLS 1.3 site that it looks like. Reality needs one.",
+    },
+    "ownSite": {
+      type: "boolean",
+      description: "Whether the masquerade is a domain of this cluster. The inbound then shares port 443 with all sites.",
+    },
+    "localPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The port at 127.0.0.1 of a web server on its worker that serves the masquerade site; 0 for none.",
+    },
+    "proxyProtocol": {
+      type: "boolean",
+      description: "Whether the web server at the local port gets each visitor's address in a PROXY header.",
+    },
+    "serverNames": {
+      type: "array",
+      description: "The names that apps may ask for; they are given the first. TLS needs one. Reality defaults to the masquerade site.",
+    },
+    "selfSigned": {
+      type: "boolean",
+      description: "Whether Covey signs its certificate itself, instead of ordering one by ACME.",
+    },
+    "acmeDirectory": {
+      type: "string",
+      description: "The ACME directory to order from, which accepts its terms. Defaults to that of the masters, or to Let's Encrypt.",
+    },
+    "hops": {
+      type: "array",
+      description: "Up to four more workers that traffic passes, in order. It leaves at the last. By id; a request may give names.",
+    },
+    "hopMasquerades": {
+      type: "array",
+      description: "The sites that the hops look like: one for all, or one for each. Defaults to the masquerade.",
+    },
+    "hopPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The TCP port on which hops listen; 0 lets each take a free one.",
+    },
     "blockTorrents": {"type":"boolean","description":"Whether it blocks BitTorrent."},
-    "allowedNetworks": {"type":"array","description":"Private address ranges (CIDR) that every user of this inbound can reach."},
-    "ownSite": {"type":"boolean","description":"Whether the masquerade is a domain of this cluster. The inbound then shares port 443 with all sites."},
-    "localPort": {"type":"integer","minimum":0,"maximum":65535,"description":"The port at 127.0.0.1 of a web server on its worker that serves the masquerade site; 0 for none."},
-    "proxyProtocol": {"type":"boolean","description":"Whether the web server at the local port gets each visitor's address in a PROXY header."},
-    "path": {"type":"string","description":"The HTTP path, or the name of the gRPC service. The default is hard to guess."},
-    "serverNames": {"type":"array","description":"The names that apps may ask for; they are given the first. TLS needs one. Reality defaults to the masquerade site."},
-    "advertise": {"type":"array","description":"Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME, host=NAME and security=tls as in a URL."},
+    "allowSmtp": {
+      type: "boolean",
+      description: "Whether users can reach TCP port 25. Hosters close servers that send spam.",
+    },
+    "blockedPorts": {
+      type: "array",
+      description: "Ports and ranges, such as 6881-6889, that users cannot reach over TCP or UDP.",
+    },
+    "blockedDomains": {
+      type: "array",
+      description: "Domains that users cannot reach, with their subdomains.",
+    },
+    "allowedNetworks": {
+      type: "array",
+      description: "Private address ranges (CIDR) that every user of this inbound can reach.",
+    },
+    "advertise": {
+      type: "array",
+      description: "Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME, host=NAME and security=tls as in a URL.",
+    },
     "enabled": {"type":"boolean","description":"Whether its worker runs it."},
-    "split": {"type":"string","enum":["default","all","except","only"],"description":"What apps send through it: all, all except the split list, or only that. By default its route decides."},
-    "splitList": {"type":"string","description":"The split list for the modes except and only; empty for none. By id; a request may give names."},
-    "fallback": {"type":"boolean","description":"Whether users get it in addition to their usual inbound of the route."},
-    "selfSigned": {"type":"boolean","description":"Whether Covey signs its certificate itself, instead of ordering one by ACME."},
-    "acmeDirectory": {"type":"string","description":"The ACME directory to order from, which accepts its terms. Defaults to that of the masters, or to Let's Encrypt."},
-    "hops": {"type":"array","description":"Up to four more workers that traffic passes, in order. It leaves at the last. By id; a request may give names."},
-    "hopMasquerades": {"type":"array","description":"The sites that the hops look like: one for all, or one for each. Defaults to the masquerade."},
-    "hopPort": {"type":"integer","minimum":0,"maximum":65535,"description":"The TCP port on which hops listen; 0 lets each take a free one."},
-    "allowSmtp": {"type":"boolean","description":"Whether users can reach TCP port 25. Hosters close servers that send spam."},
-    "blockedPorts": {"type":"array","description":"Ports and ranges, such as 6881-6889, that users cannot reach over TCP or UDP."},
-    "blockedDomains": {"type":"array","description":"Domains that users cannot reach, with their subdomains."},
-    "idleTimeoutSeconds": {"type":"integer","minimum":10,"maximum":86400,"description":"A silent connection is closed within this time, and not before half of it. In seconds."},
-    "connectionLogSeconds": {"type":"integer","minimum":0,"maximum":604800,"description":"How long its worker remembers which user reached which address, up to 7 days; 0 for no log. In seconds."},
+    "split": {
+      type: "string",
+      enum: ["default","all","except","only"],
+      description: "What apps send through it: all, all except the split list, or only that. By default its route decides.",
+    },
+    "splitList": {
+      type: "string",
+      description: "The split list for the modes except and only; empty for none. By id; a request may give names.",
+    },
+    "fallback": {
+      type: "boolean",
+      description: "Whether users get it in addition to their usual inbound of the route.",
+    },
+    "idleTimeoutSeconds": {
+      type: "integer",
+      minimum: 10,
+      maximum: 86400,
+      description: "A silent connection is closed within this time, and not before half of it. In seconds.",
+    },
+    "connectionLogSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 604800,
+      description: "How long its worker remembers which user reached which address, up to 7 days; 0 for no log. In seconds.",
+    },
     "certificate": {"type":"string","description":"Your own certificate chain, in PEM."},
     "key": {"type":"string","description":"The key of your own certificate, in PEM."},
     "privateKey": {"type":"string","description":"An existing Reality key, in base64url."},
-    "shortIds": {"type":"array","description":"Existing Reality short ids, each 0-16 hexadecimal digits."},
-    "serverKey": {"type":"string","description":"An existing server key of Shadowsocks 2022, in base64."},
+    "shortIds": {
+      type: "array",
+      description: "Existing Reality short ids, each 0-16 hexadecimal digits.",
+    },
+    "serverKey": {
+      type: "string",
+      description: "An existing server key of Shadowsocks 2022, in base64.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   CreateSplitListRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
     "domains": {"type":"array","default":[],"description":"Domains, each with its subdomains."},
     "networks": {"type":"array","default":[],"description":"Addresses and address ranges (CIDR)."},
-    "countries": {"type":"array","default":[],"description":"Two-letter country codes (ISO 3166). Each replaces {country} in the sources."},
-    "sources": {"type":"array","default":[],"description":"URLs of text files with one domain or address range on each line. Viewers can read the URLs."},
-    "refreshMinutes": {"type":"integer","minimum":10,"maximum":43200,"default":1440,"description":"How often the sources are downloaded. In minutes."},
+    "countries": {
+      type: "array",
+      default: [],
+      description: "Two-letter country codes (ISO 3166). Each replaces {country} in the sources.",
+    },
+    "sources": {
+      type: "array",
+      default: [],
+      description: "URLs of text files with one domain or address range on each line. Viewers can read the URLs.",
+    },
+    "refreshMinutes": {
+      type: "integer",
+      minimum: 10,
+      maximum: 43200,
+      default: 1440,
+      description: "How often the sources are downloaded. In minutes.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateSplitListRequest: {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
     "domains": {"type":"array","description":"Domains, each with its subdomains."},
     "networks": {"type":"array","description":"Addresses and address ranges (CIDR)."},
-    "countries": {"type":"array","description":"Two-letter country codes (ISO 3166). Each replaces {country} in the sources."},
-    "sources": {"type":"array","description":"URLs of text files with one domain or address range on each line. Viewers can read the URLs."},
-    "refreshMinutes": {"type":"integer","minimum":10,"maximum":43200,"description":"How often the sources are downloaded. In minutes."},
+    "countries": {
+      type: "array",
+      description: "Two-letter country codes (ISO 3166). Each replaces {country} in the sources.",
+    },
+    "sources": {
+      type: "array",
+      description: "URLs of text files with one domain or address range on each line. Viewers can read the URLs.",
+    },
+    "refreshMinutes": {
+      type: "integer",
+      minimum: 10,
+      maximum: 43200,
+      description: "How often the sources are downloaded. In minutes.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   CreateRouteRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "algorithm": {"type":"string","default":"leastLoaded","enum":["leastLoaded","roundRobin"],"description":"How users are spread over its inbounds."},
-    "split": {"type":"string","default":"default","enum":["default","all","except","only"],"description":"What apps send through it: all (the default), all except the split list, or only that."},
-    "splitList": {"type":"string","default":"","description":"The split list for the modes except and only; empty for none. By id; a request may give names."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "algorithm": {
+      type: "string",
+      default: "leastLoaded",
+      enum: ["leastLoaded","roundRobin"],
+      description: "How users are spread over its inbounds.",
+    },
+    "split": {
+      type: "string",
+      default: "default",
+      enum: ["default","all","except","only"],
+      description: "What apps send through it: all (the default), all except the split list, or only that.",
+    },
+    "splitList": {
+      type: "string",
+      default: "",
+      description: "The split list for the modes except and only; empty for none. By id; a request may give names.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateRouteRequest: {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
-    "algorithm": {"type":"string","enum":["leastLoaded","roundRobin"],"description":"How users are spread over its inbounds."},
-    "split": {"type":"string","enum":["default","all","except","only"],"description":"What apps send through it: all (the default), all except the split list, or only that."},
-    "splitList": {"type":"string","description":"The split list for the modes except and only; empty for none. By id; a request may give names."},
+    "algorithm": {
+      type: "string",
+      enum: ["leastLoaded","roundRobin"],
+      description: "How users are spread over its inbounds.",
+    },
+    "split": {
+      type: "string",
+      enum: ["default","all","except","only"],
+      description: "What apps send through it: all (the default), all except the split list, or only that.",
+    },
+    "splitList": {
+      type: "string",
+      description: "The split list for the modes except and only; empty for none. By id; a request may give names.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   AddFallbackRequest: {
-    "protocol": {"type":"string","enum":["vless","trojan","shadowsocks","vmess"],"description":"Its protocol: vless (the default), trojan or shadowsocks."},
-    "transport": {"type":"string","enum":["tcp","xhttp","grpc","ws","httpupgrade"],"description":"Its transport. The default is grpc for VLESS, otherwise tcp."},
-    "security": {"type":"string","enum":["reality","tls","none"],"description":"Either reality, tls or none. The default is reality where possible."},
-    "serverName": {"type":"string","description":"The DNS name for TLS, in which {node} stands for a worker's name. Defaults to that of the inbound or its worker."},
-    "selfSigned": {"type":"boolean","description":"Signs certificates instead of ordering them by ACME."},
-    "port": {"type":"integer","description":"Its port. The default is the inbound's if they can share it, otherwise a free one."},
+    "protocol": {
+      type: "string",
+      enum: ["vless","trojan","shadowsocks","vmess"],
+      description: "Its protocol: vless (the default), trojan or shadowsocks.",
+    },
+    "transport": {
+      type: "string",
+      enum: ["tcp","xhttp","grpc","ws","httpupgrade"],
+      description: "Its transport. The default is grpc for VLESS, otherwise tcp.",
+    },
+    "security": {
+      type: "string",
+      enum: ["reality","tls","none"],
+      description: "Either reality, tls or none. The default is reality where possible.",
+    },
+    "serverName": {
+      type: "string",
+      description: "The DNS name for TLS, in which {node} stands for a worker's name. Defaults to that of the inbound or its worker.",
+    },
+    "selfSigned": {
+      type: "boolean",
+      description: "Signs certificates instead of ordering them by ACME.",
+    },
+    "port": {
+      type: "integer",
+      description: "Its port. The default is the inbound's if they can share it, otherwise a free one.",
+    },
   },
   CreatePlanRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "dataLimitBytes": {"type":"integer","minimum":0,"default":0,"description":"The data limit; 0 for none. In bytes."},
-    "reset": {"type":"string","description":"When the usage returns to zero: never, daily, weekly, weekly:sunday, monthly, monthly:15, anniversary (on the user's own day of the month), or every so many days, such as 30d."},
-    "durationSeconds": {"type":"integer","minimum":0,"maximum":3155760000,"default":0,"description":"How long an account lasts from when it is put on the plan; 0 to leave its expiry alone. In seconds."},
-    "onHold": {"type":"boolean","default":false,"description":"Whether the duration only starts with the first use."},
-    "routes": {"type":"array","default":[],"description":"The routes that its users may use; none for all. By id; a request may give names."},
-    "deviceLimit": {"type":"integer","minimum":0,"maximum":1000,"description":"How many devices may fetch the subscription; 0 for any number."},
-    "addressLimit": {"type":"integer","minimum":0,"maximum":1000,"description":"From how many addresses a user may connect at once; 0 for any number."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "dataLimitBytes": {
+      type: "integer",
+      minimum: 0,
+      default: 0,
+      description: "The data limit; 0 for none. In bytes.",
+    },
+    "reset": {
+      type: "string",
+      description: "When the usage returns to zero: never, daily, weekly, weekly:sunday, monthly, monthly:15, anniversary (on the user's own day of the month), or every so many days, such as 30d.",
+    },
+    "durationSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3155760000,
+      default: 0,
+      description: "How long an account lasts from when it is put on the plan; 0 to leave its expiry alone. In seconds.",
+    },
+    "onHold": {
+      type: "boolean",
+      default: false,
+      description: "Whether the duration only starts with the first use.",
+    },
+    "routes": {
+      type: "array",
+      default: [],
+      description: "The routes that its users may use; none for all. By id; a request may give names.",
+    },
+    "deviceLimit": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      description: "How many devices may fetch the subscription; 0 for any number.",
+    },
+    "addressLimit": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      description: "From how many addresses a user may connect at once; 0 for any number.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdatePlanRequest: {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
-    "dataLimitBytes": {"type":"integer","minimum":0,"description":"The data limit; 0 for none. In bytes."},
-    "reset": {"type":"string","description":"When the usage returns to zero: never, daily, weekly, weekly:sunday, monthly, monthly:15, anniversary (on the user's own day of the month), or every so many days, such as 30d."},
-    "durationSeconds": {"type":"integer","minimum":0,"maximum":3155760000,"description":"How long an account lasts from when it is put on the plan; 0 to leave its expiry alone. In seconds."},
-    "onHold": {"type":"boolean","description":"Whether the duration only starts with the first use."},
-    "routes": {"type":"array","description":"The routes that its users may use; none for all. By id; a request may give names."},
-    "deviceLimit": {"type":"integer","minimum":0,"maximum":1000,"description":"How many devices may fetch the subscription; 0 for any number."},
-    "addressLimit": {"type":"integer","minimum":0,"maximum":1000,"description":"From how many addresses a user may connect at once; 0 for any number."},
+    "dataLimitBytes": {
+      type: "integer",
+      minimum: 0,
+      description: "The data limit; 0 for none. In bytes.",
+    },
+    "reset": {
+      type: "string",
+      description: "When the usage returns to zero: never, daily, weekly, weekly:sunday, monthly, monthly:15, anniversary (on the user's own day of the month), or every so many days, such as 30d.",
+    },
+    "durationSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3155760000,
+      description: "How long an account lasts from when it is put on the plan; 0 to leave its expiry alone. In seconds.",
+    },
+    "onHold": {
+      type: "boolean",
+      description: "Whether the duration only starts with the first use.",
+    },
+    "routes": {
+      type: "array",
+      description: "The routes that its users may use; none for all. By id; a request may give names.",
+    },
+    "deviceLimit": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      description: "How many devices may fetch the subscription; 0 for any number.",
+    },
+    "addressLimit": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      description: "From how many addresses a user may connect at once; 0 for any number.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   CreateUserRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "enabled": {"type":"boolean","default":true,"description":"Whether the user may connect. Disabling closes their connections and keeps the account."},
-    "dataLimitBytes": {"type":"integer","minimum":0,"default":0,"description":"The data limit; 0 for none. In bytes."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "enabled": {
+      type: "boolean",
+      default: true,
+      description: "Whether the user may connect. Disabling closes their connections and keeps the account.",
+    },
+    "dataLimitBytes": {
+      type: "integer",
+      minimum: 0,
+      default: 0,
+      description: "The data limit; 0 for none. In bytes.",
+    },
     "expiresAt": {"type":"string","description":"When the account expires, by cluster time."},
-    "routes": {"type":"array","default":[],"description":"The routes that the user may use; none for all. By id; a request may give names."},
-    "note": {"type":"string","default":"","description":"Up to 4,000 characters, for administrators."},
-    "plan": {"type":"string","description":"The plan that supplies the settings that are not given; empty for none. By id; a request may give names."},
-    "owner": {"type":"string","description":"The reseller who manages the user; empty for none. By id; a request may give names."},
-    "reset": {"type":"string","description":"When the usage returns to zero: never, daily, weekly, weekly:sunday, monthly, monthly:15, anniversary (on the user's own day of the month), or every so many days, such as 30d."},
-    "resetAnchor": {"type":"string","description":"From when 'anniversary' and periods of days count. Defaults to the user's creation, or to the end of the hold."},
-    "holdSeconds": {"type":"integer","minimum":0,"maximum":3155760000,"description":"Keeps a user without an expiry date on hold: they expire this long after their first use. In seconds."},
+    "routes": {
+      type: "array",
+      default: [],
+      description: "The routes that the user may use; none for all. By id; a request may give names.",
+    },
+    "note": {
+      type: "string",
+      default: "",
+      description: "Up to 4,000 characters, for administrators.",
+    },
+    "plan": {
+      type: "string",
+      description: "The plan that supplies the settings that are not given; empty for none. By id; a request may give names.",
+    },
+    "owner": {
+      type: "string",
+      description: "The reseller who manages the user; empty for none. By id; a request may give names.",
+    },
+    "reset": {
+      type: "string",
+      description: "When the usage returns to zero: never, daily, weekly, weekly:sunday, monthly, monthly:15, anniversary (on the user's own day of the month), or every so many days, such as 30d.",
+    },
+    "resetAnchor": {
+      type: "string",
+      description: "From when 'anniversary' and periods of days count. Defaults to the user's creation, or to the end of the hold.",
+    },
+    "holdSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3155760000,
+      description: "Keeps a user without an expiry date on hold: they expire this long after their first use. In seconds.",
+    },
     "holdUntil": {"type":"string","description":"When the hold ends even without use."},
-    "deviceLimit": {"type":"integer","minimum":0,"maximum":1000,"description":"How many devices may fetch the subscription; 0 for any number."},
-    "addressLimit": {"type":"integer","minimum":0,"maximum":1000,"description":"From how many addresses a user may connect at once; 0 for any number."},
+    "deviceLimit": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      description: "How many devices may fetch the subscription; 0 for any number.",
+    },
+    "addressLimit": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      description: "From how many addresses a user may connect at once; 0 for any number.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateUserRequest: {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
-    "enabled": {"type":"boolean","description":"Whether the user may connect. Disabling closes their connections and keeps the account."},
-    "dataLimitBytes": {"type":"integer","minimum":0,"description":"The data limit; 0 for none. In bytes."},
+    "enabled": {
+      type: "boolean",
+      description: "Whether the user may connect. Disabling closes their connections and keeps the account.",
+    },
+    "dataLimitBytes": {
+      type: "integer",
+      minimum: 0,
+      description: "The data limit; 0 for none. In bytes.",
+    },
     "expiresAt": {"type":"string","description":"When the account expires, by cluster time."},
-    "routes": {"type":"array","description":"The routes that the user may use; none for all. By id; a request may give names."},
+    "routes": {
+      type: "array",
+      description: "The routes that the user may use; none for all. By id; a request may give names.",
+    },
     "note": {"type":"string","description":"Up to 4,000 characters, for administrators."},
-    "plan": {"type":"string","description":"The plan that supplies the settings that are not given; empty for none. By id; a request may give names."},
-    "owner": {"type":"string","description":"The reseller who manages the user; empty for none. By id; a request may give names."},
-    "reset": {"type":"string","description":"When the usage returns to zero: never, daily, weekly, weekly:sunday, monthly, monthly:15, anniversary (on the user's own day of the month), or every so many days, such as 30d."},
-    "resetAnchor": {"type":"string","description":"From when 'anniversary' and periods of days count. Defaults to the user's creation, or to the end of the hold."},
-    "holdSeconds": {"type":"integer","minimum":0,"maximum":3155760000,"description":"Keeps a user without an expiry date on hold: they expire this long after their first use. In seconds."},
+    "plan": {
+      type: "string",
+      description: "The plan that supplies the settings that are not given; empty for none. By id; a request may give names.",
+    },
+    "owner": {
+      type: "string",
+      description: "The reseller who manages the user; empty for none. By id; a request may give names.",
+    },
+    "reset": {
+      type: "string",
+      description: "When the usage returns to zero: never, daily, weekly, weekly:sunday, monthly, monthly:15, anniversary (on the user's own day of the month), or every so many days, such as 30d.",
+    },
+    "resetAnchor": {
+      type: "string",
+      description: "From when 'anniversary' and periods of days count. Defaults to the user's creation, or to the end of the hold.",
+    },
+    "holdSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3155760000,
+      description: "Keeps a user without an expiry date on hold: they expire this long after their first use. In seconds.",
+    },
     "holdUntil": {"type":"string","description":"When the hold ends even without use."},
-    "deviceLimit": {"type":"integer","minimum":0,"maximum":1000,"description":"How many devices may fetch the subscription; 0 for any number."},
-    "addressLimit": {"type":"integer","minimum":0,"maximum":1000,"description":"From how many addresses a user may connect at once; 0 for any number."},
+    "deviceLimit": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      description: "How many devices may fetch the subscription; 0 for any number.",
+    },
+    "addressLimit": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      description: "From how many addresses a user may connect at once; 0 for any number.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   ExtendRequest: {
@@ -5234,59 +6638,175 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   },
   ImportUserRequest: {
     "panel": {"type":"string","required":true,"description":"The panel's name or id."},
-    "id": {"type":"string","required":true,"description":"Identifies the user in the panel, in every import."},
-    "settings": {"type":"object","description":"The fields of a new user; null for none. A repeated import writes those that differ from the last one."},
-    "upBytes": {"type":"integer","description":"The upload that the panel counts against the limit."},
-    "downBytes": {"type":"integer","description":"The download that the panel counts against the limit."},
+    "id": {
+      type: "string",
+      required: true,
+      description: "Identifies the user in the panel, in every import.",
+    },
+    "settings": {
+      type: "object",
+      description: "The fields of a new user; null for none. A repeated import writes those that differ from the last one.",
+    },
+    "upBytes": {
+      type: "integer",
+      description: "The upload that the panel counts against the limit.",
+    },
+    "downBytes": {
+      type: "integer",
+      description: "The download that the panel counts against the limit.",
+    },
     "secrets": {"type":"array","description":"Up to 64 secrets."},
     "link.token": {"type":"string","description":"The token, if the panel stored it."},
     "link.name": {"type":"string","description":"The name in signed tokens."},
     "link.number": {"type":"integer","description":"The number in signed tokens."},
-    "link.notBefore": {"type":"string","description":"Signed tokens that were issued earlier are refused."},
+    "link.notBefore": {
+      type: "string",
+      description: "Signed tokens that were issued earlier are refused.",
+    },
     "devices": {"type":"array","description":"The devices that the panel knows."},
   },
   PanelRequest: {
     "name": {"type":"string","description":"Its name; required for a new panel."},
     "labels": {"type":"object","description":"Labels to set; null removes one."},
-    "software": {"type":"string","enum":["marzban","pasarguard","remnawave","xui"],"description":"The program that issued the subscription URLs; required for a new panel."},
-    "enabled": {"type":"boolean","description":"Whether nodes serve the imported subscription URLs. They free the ports if not."},
-    "urls": {"type":"array","description":"An imported subscription URL without the token, such as https://panel.example.org:8000/sub."},
-    "nodes": {"type":"array","description":"A node that serves the imported subscription URLs. Default: the masters, and the nodes that a URL names."},
-    "signingSecrets": {"type":"array","description":"Up to eight secrets with which the panel signed tokens. They are never returned."},
-    "certificate": {"type":"string","description":"The certificate of the URLs' hosts, in PEM; empty to present each node's own."},
+    "software": {
+      type: "string",
+      enum: ["marzban","pasarguard","remnawave","xui"],
+      description: "The program that issued the subscription URLs; required for a new panel.",
+    },
+    "enabled": {
+      type: "boolean",
+      description: "Whether nodes serve the imported subscription URLs. They free the ports if not.",
+    },
+    "urls": {
+      type: "array",
+      description: "An imported subscription URL without the token, such as https://panel.example.org:8000/sub.",
+    },
+    "nodes": {
+      type: "array",
+      description: "A node that serves the imported subscription URLs. Default: the masters, and the nodes that a URL names.",
+    },
+    "signingSecrets": {
+      type: "array",
+      description: "Up to eight secrets with which the panel signed tokens. They are never returned.",
+    },
+    "certificate": {
+      type: "string",
+      description: "The certificate of the URLs' hosts, in PEM; empty to present each node's own.",
+    },
     "privateKey": {"type":"string","description":"The certificate's key, in PEM."},
   },
   RunImportRequest: {
-    "software": {"type":"string","required":true,"description":"The panel: marzban, pasarguard, remnawave or 3x-ui."},
-    "apply": {"type":"boolean","required":true,"description":"Whether to import. Otherwise the report is a plan."},
+    "software": {
+      type: "string",
+      required: true,
+      description: "The panel: marzban, pasarguard, remnawave or 3x-ui.",
+    },
+    "apply": {
+      type: "boolean",
+      required: true,
+      description: "Whether to import. Otherwise the report is a plan.",
+    },
     "name": {"type":"string","description":"The panel's name in Covey; default: the software's."},
-    "nodes": {"type":"array","description":"The workers that get the inbounds; default: those of the last import, or the only one."},
-    "urls": {"type":"array","description":"Imported subscription URLs without their tokens; default: what the panel's settings say."},
-    "start": {"type":"boolean","description":"Whether the inbounds and imported subscription URLs are on; default: on after a first import, and otherwise unchanged."},
-    "anyVersion": {"type":"boolean","description":"Whether to read a version of the panel that Covey does not know."},
+    "nodes": {
+      type: "array",
+      description: "The workers that get the inbounds; default: those of the last import, or the only one.",
+    },
+    "urls": {
+      type: "array",
+      description: "Imported subscription URLs without their tokens; default: what the panel's settings say.",
+    },
+    "start": {
+      type: "boolean",
+      description: "Whether the inbounds and imported subscription URLs are on; default: on after a first import, and otherwise unchanged.",
+    },
+    "anyVersion": {
+      type: "boolean",
+      description: "Whether to read a version of the panel that Covey does not know.",
+    },
   },
   CreateImageRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "digest": {"type":"string","required":true,"description":"SHA-256 of the content, in hexadecimal."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "digest": {
+      type: "string",
+      required: true,
+      description: "SHA-256 of the content, in hexadecimal.",
+    },
     "bytes": {"type":"integer","required":true,"description":"Size of the content."},
-    "layout": {"type":"string","required":true,"enum":["archive","root","qcow2","raw","iso"],"description":"The format of the content."},
+    "layout": {
+      type: "string",
+      required: true,
+      enum: ["archive","root","qcow2","raw","iso"],
+      description: "The format of the content.",
+    },
   },
   PullImageRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "reference": {"type":"string","required":true,"description":"As docker pull takes it, such as docker.io/library/nginx:stable."},
-    "login": {"type":"string","description":"The secret with the user name and password for the registry; empty for anonymous access."},
-    "node": {"type":"string","description":"The worker that gets it, by name or id; empty for any."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "reference": {
+      type: "string",
+      required: true,
+      description: "As docker pull takes it, such as docker.io/library/nginx:stable.",
+    },
+    "login": {
+      type: "string",
+      description: "The secret with the user name and password for the registry; empty for anonymous access.",
+    },
+    "node": {
+      type: "string",
+      description: "The worker that gets it, by name or id; empty for any.",
+    },
   },
   DownloadImageRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "url": {"type":"string","required":true,"description":"An http or https URL. Its query is kept in memory only, until it is used."},
-    "checksum": {"type":"string","required":true,"description":"The publisher's checksum, as sha256:HEX or sha512:HEX."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "url": {
+      type: "string",
+      required: true,
+      description: "An http or https URL. Its query is kept in memory only, until it is used.",
+    },
+    "checksum": {
+      type: "string",
+      required: true,
+      description: "The publisher's checksum, as sha256:HEX or sha512:HEX.",
+    },
   },
   CreateFlavorRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "cpuMillis": {"type":"integer","minimum":10,"maximum":1024000,"default":1000,"description":"The processor limit. In thousandths of a core."},
-    "memoryBytes": {"type":"integer","required":true,"minimum":6291456,"maximum":17592186044416,"description":"The memory limit. In bytes."},
-    "diskBytes": {"type":"integer","minimum":0,"maximum":17592186044416,"default":0,"description":"Disk space to reserve. In bytes."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "cpuMillis": {
+      type: "integer",
+      minimum: 10,
+      maximum: 1024000,
+      default: 1000,
+      description: "The processor limit. In thousandths.",
+    },
+    "memoryBytes": {
+      type: "integer",
+      required: true,
+      minimum: 6291456,
+      maximum: 17592186044416,
+      description: "The memory limit. In bytes.",
+    },
+    "diskBytes": {
+      type: "integer",
+      minimum: 0,
+      maximum: 17592186044416,
+      default: 0,
+      description: "Disk space to reserve. In bytes.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateFlavorRequest: {
@@ -5294,8 +6814,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   CreateKeypairRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "publicKey": {"type":"string","required":true,"description":"The public key: one line as in authorized_keys, without options."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "publicKey": {
+      type: "string",
+      required: true,
+      description: "The public key: one line as in authorized_keys, without options.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateKeypairRequest: {
@@ -5303,21 +6831,48 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   CreateSecretRequest: {
-    "name": {"type":"string","required":true,"description":"Its name."},
-    "labels": {"type":"object","description":"Labels to set."},
-    "value": {"type":"string","description":"Text of up to 32 KiB. It is never returned."},
-    "generate": {"type":"boolean","description":"Whether Covey chooses a value of 43 random letters and digits."},
-    "user": {"type":"string","description":"The user name, if the value is a registry's password or token."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "value": {
+      type: "string",
+      description: "Text of up to 32 KiB. It is never returned. A new value restarts the instances that use the secret, and rolls out the elastic clusters.",
+    },
+    "generate": {
+      type: "boolean",
+      description: "Whether Covey chooses a value of 43 random letters and digits.",
+    },
+    "user": {
+      type: "string",
+      default: "",
+      description: "The user name, if the value is a registry's password or token.",
+    },
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateSecretRequest: {
-    "name": {"type":"string","description":"A new name."},
+    "name": {"type":"string","description":"Its name: up to 128 printable characters."},
+    "value": {
+      type: "string",
+      description: "Text of up to 32 KiB. It is never returned. A new value restarts the instances that use the secret, and rolls out the elastic clusters.",
+    },
+    "user": {
+      type: "string",
+      description: "The user name, if the value is a registry's password or token.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
-    "value": {"type":"string","description":"A new value. Instances that use the secret restart, and elastic clusters roll out."},
-    "user": {"type":"string","description":"The user name, if the value is a registry's password or token."},
   },
   CreateNetworkRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "range": {"type":"string","description":"Its address range, such as 10.200.0.0/16. Default: an unused one."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "range": {
+      type: "string",
+      description: "Its address range, such as 10.200.0.0/16. Default: an unused one.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateNetworkRequest: {
@@ -5325,146 +6880,461 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   CreateInstanceRequest: {
-    "name": {"type":"string","required":true,"description":"Its name."},
-    "image": {"type":"string","description":"Its image. For a virtual machine, \"\" ejects an ISO or releases the image it came from."},
-    "flavor": {"type":"string","description":"Its size. The next three fields override parts of it."},
-    "cpuMillis": {"type":"integer","description":"Processor limit in thousandths of a core."},
-    "memoryBytes": {"type":"integer","description":"Memory limit."},
-    "diskBytes": {"type":"integer","description":"The size of a virtual machine's root disk, or what a container may write."},
-    "running": {"type":"boolean","description":"Whether it should run."},
-    "command": {"type":"array","description":"What a container runs; empty for its image's command."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "image": {
+      type: "string",
+      required: true,
+      description: "Its image. A disk image or an ISO makes a virtual machine. For a virtual machine, an empty value ejects an ISO or releases the image that it came from.",
+    },
+    "flavor": {
+      type: "string",
+      description: "A named size. The processors, memory and disk override parts of it.",
+    },
+    "cpuMillis": {"type":"integer","description":"The number of processors. In thousandths."},
+    "memoryBytes": {"type":"integer","description":"Memory limit. In bytes."},
+    "diskBytes": {
+      type: "integer",
+      description: "The size of a virtual machine's root disk, or what a container may write. In bytes.",
+    },
+    "running": {"type":"boolean","default":true,"description":"Whether it should run."},
+    "backendNetwork": {
+      type: "string",
+      default: "",
+      description: "The network to attach to. Empty stands for none, and in a cloud for the cloud's default network.",
+    },
+    "keypair": {
+      type: "string",
+      default: "",
+      description: "The keypair that can log in as root; empty for none.",
+    },
+    "capabilities": {
+      type: "array",
+      default: [],
+      description: "Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo.",
+    },
+    "maxProcesses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 4194304,
+      default: 2048,
+      description: "The limit on the processes and threads of a container.",
+    },
+    "command": {
+      type: "array",
+      default: [],
+      description: "What a container runs; empty for its image's command.",
+    },
     "environment": {"type":"object","description":"Variables of a container; null removes one."},
-    "secrets": {"type":"object","description":"Names of secrets by the variable or the absolute file path that holds them in a container; null removes one."},
-    "ports": {"type":"array","description":"TCP ports to publish on its worker."},
-    "class": {"type":"string","enum":["keep","replica","singleton"],"description":"What happens to it when its worker is lost."},
-    "backendNetwork": {"type":"string","description":"The network that it is in; empty for none."},
-    "keypair": {"type":"string","description":"Keypair that can log in; empty for none."},
-    "sshKey": {"type":"string","description":"A public key that can log in, as a line of authorized_keys; empty for none."},
-    "userData": {"type":"string","description":"A script that runs first if it begins with #!, else for cloud-init."},
-    "capabilities": {"type":"array","description":"Linux capabilities that a container keeps beyond the default."},
-    "maxProcesses": {"type":"integer","minimum":1,"maximum":4194304,"description":"Limit on the processes and threads of a container."},
-    "restartPolicy": {"type":"string","enum":["always","onFailure","never"],"description":"Default: always for containers, onFailure for virtual machines."},
-    "shutdownSeconds": {"type":"integer","minimum":0,"maximum":3600,"description":"How long it may take to shut down; 0: 10 for containers, 60 for virtual machines."},
-    "bootOrder": {"type":"integer","minimum":0,"maximum":1000,"description":"It starts after those on its worker with a lower number; 0: it waits for none."},
-    "bootDelaySeconds": {"type":"integer","minimum":0,"maximum":3600,"description":"How long those with a higher boot order wait after its start."},
-    "firmware": {"type":"string","enum":["bios","uefi"],"description":"How a virtual machine boots."},
-    "cpuModel": {"type":"string","description":"Processor of a virtual machine. Default: the best that all workers have."},
-    "bridges": {"type":"array","description":"Linux bridges of the worker; a virtual machine gets a network card in each."},
-    "vm": {"type":"boolean","description":"Whether it must be a virtual machine. Default: its image decides."},
-    "pool": {"type":"string","description":"The pool of a virtual machine's root volume. Default: the worker's data directory."},
+    "secrets": {
+      type: "object",
+      description: "Names of secrets by the variable or the absolute file path that holds them in a container; null removes one.",
+    },
+    "userData": {
+      type: "string",
+      description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
+    },
+    "ports": {"type":"array","default":[],"description":"TCP ports to publish on its worker."},
+    "class": {
+      type: "string",
+      default: "keep",
+      enum: ["keep","replica","singleton"],
+      description: "What happens to it when its worker is lost.",
+    },
+    "sshKey": {
+      type: "string",
+      default: "",
+      description: "A public key that can log in, as a line of authorized_keys; empty for none.",
+    },
+    "restartPolicy": {
+      type: "string",
+      enum: ["always","onFailure","never"],
+      description: "When it starts again after it exits.",
+    },
+    "shutdownSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      default: 0,
+      description: "How long it may take to shut down before it is killed; 0 for 10 seconds, or 60 for a virtual machine. In seconds.",
+    },
+    "bootOrder": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      default: 0,
+      description: "It starts after the instances on its worker that have a lower number; 0 if it waits for none.",
+    },
+    "bootDelaySeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      default: 0,
+      description: "How long instances with a higher boot order wait after its start. In seconds.",
+    },
+    "firmware": {
+      type: "string",
+      enum: ["bios","uefi"],
+      description: "How a virtual machine boots.",
+    },
+    "cpuModel": {
+      type: "string",
+      description: "Processor of a virtual machine. Default: the best that all workers have.",
+    },
+    "bridges": {
+      type: "array",
+      description: "Linux bridges of the worker; a virtual machine gets a network interface in each.",
+    },
+    "node": {
+      type: "string",
+      default: "",
+      description: "The worker that it is pinned to; empty for none. An update can name only its current worker. By id; a request may give names.",
+    },
+    "zone": {"type":"string","default":"","description":"Only workers of this zone."},
+    "apart": {
+      type: "string",
+      default: "",
+      description: "Anti-affinity group: its instances run on different workers.",
+    },
+    "together": {
+      type: "string",
+      default: "",
+      description: "Affinity group: its instances share a worker.",
+    },
+    "prefer": {
+      type: "string",
+      default: "",
+      description: "The preferred worker. By id; a request may give names.",
+    },
+    "vm": {
+      type: "boolean",
+      description: "Whether it must be a virtual machine. Default: its image decides.",
+    },
+    "pool": {
+      type: "string",
+      description: "The pool of a virtual machine's root volume. Default: the worker's data directory.",
+    },
     "volumes": {"type":"array","description":"Existing volumes to attach."},
-    "node": {"type":"string","description":"The worker to pin it to."},
-    "zone": {"type":"string","description":"Only workers of this zone."},
-    "apart": {"type":"string","description":"Anti-affinity group: its instances run on different workers."},
-    "together": {"type":"string","description":"Affinity group: its instances share a worker."},
-    "prefer": {"type":"string","description":"The preferred worker."},
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateInstanceRequest: {
-    "name": {"type":"string","description":"A new name."},
-    "labels": {"type":"object","description":"Labels to set; null removes one."},
-    "node": {"type":"string","description":"The worker that it is pinned to, which must be its current one; empty to unpin it."},
-    "image": {"type":"string","description":"Its image. For a virtual machine, \"\" ejects an ISO or releases the image it came from."},
-    "flavor": {"type":"string","description":"Its size. The next three fields override parts of it."},
-    "cpuMillis": {"type":"integer","description":"Processor limit in thousandths of a core."},
-    "memoryBytes": {"type":"integer","description":"Memory limit."},
-    "diskBytes": {"type":"integer","description":"The size of a virtual machine's root disk, or what a container may write."},
+    "name": {"type":"string","description":"Its name: up to 128 printable characters."},
+    "image": {
+      type: "string",
+      description: "Its image. A disk image or an ISO makes a virtual machine. For a virtual machine, an empty value ejects an ISO or releases the image that it came from.",
+    },
+    "flavor": {
+      type: "string",
+      description: "A named size. The processors, memory and disk override parts of it.",
+    },
+    "cpuMillis": {"type":"integer","description":"The number of processors. In thousandths."},
+    "memoryBytes": {"type":"integer","description":"Memory limit. In bytes."},
+    "diskBytes": {
+      type: "integer",
+      description: "The size of a virtual machine's root disk, or what a container may write. In bytes.",
+    },
     "running": {"type":"boolean","description":"Whether it should run."},
-    "command": {"type":"array","description":"What a container runs; empty for its image's command."},
+    "backendNetwork": {
+      type: "string",
+      description: "The network to attach to. Empty stands for none, and in a cloud for the cloud's default network.",
+    },
+    "keypair": {
+      type: "string",
+      description: "The keypair that can log in as root; empty for none.",
+    },
+    "capabilities": {
+      type: "array",
+      description: "Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo.",
+    },
+    "maxProcesses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 4194304,
+      description: "The limit on the processes and threads of a container.",
+    },
+    "command": {
+      type: "array",
+      description: "What a container runs; empty for its image's command.",
+    },
     "environment": {"type":"object","description":"Variables of a container; null removes one."},
-    "secrets": {"type":"object","description":"Names of secrets by the variable or the absolute file path that holds them in a container; null removes one."},
+    "secrets": {
+      type: "object",
+      description: "Names of secrets by the variable or the absolute file path that holds them in a container; null removes one.",
+    },
+    "userData": {
+      type: "string",
+      description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
+    },
     "ports": {"type":"array","description":"TCP ports to publish on its worker."},
-    "class": {"type":"string","enum":["keep","replica","singleton"],"description":"What happens to it when its worker is lost."},
-    "backendNetwork": {"type":"string","description":"The network that it is in; empty for none."},
-    "keypair": {"type":"string","description":"Keypair that can log in; empty for none."},
-    "sshKey": {"type":"string","description":"A public key that can log in, as a line of authorized_keys; empty for none."},
-    "userData": {"type":"string","description":"A script that runs first if it begins with #!, else for cloud-init."},
-    "capabilities": {"type":"array","description":"Linux capabilities that a container keeps beyond the default."},
-    "maxProcesses": {"type":"integer","minimum":1,"maximum":4194304,"description":"Limit on the processes and threads of a container."},
-    "restartPolicy": {"type":"string","enum":["always","onFailure","never"],"description":"Default: always for containers, onFailure for virtual machines."},
-    "shutdownSeconds": {"type":"integer","minimum":0,"maximum":3600,"description":"How long it may take to shut down; 0: 10 for containers, 60 for virtual machines."},
-    "bootOrder": {"type":"integer","minimum":0,"maximum":1000,"description":"It starts after those on its worker with a lower number; 0: it waits for none."},
-    "bootDelaySeconds": {"type":"integer","minimum":0,"maximum":3600,"description":"How long those with a higher boot order wait after its start."},
-    "firmware": {"type":"string","enum":["bios","uefi"],"description":"How a virtual machine boots."},
-    "cpuModel": {"type":"string","description":"Processor of a virtual machine. Default: the best that all workers have."},
-    "bridges": {"type":"array","description":"Linux bridges of the worker; a virtual machine gets a network card in each."},
+    "class": {
+      type: "string",
+      enum: ["keep","replica","singleton"],
+      description: "What happens to it when its worker is lost.",
+    },
+    "sshKey": {
+      type: "string",
+      description: "A public key that can log in, as a line of authorized_keys; empty for none.",
+    },
+    "restartPolicy": {
+      type: "string",
+      enum: ["always","onFailure","never"],
+      description: "When it starts again after it exits.",
+    },
+    "shutdownSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "How long it may take to shut down before it is killed; 0 for 10 seconds, or 60 for a virtual machine. In seconds.",
+    },
+    "bootOrder": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000,
+      description: "It starts after the instances on its worker that have a lower number; 0 if it waits for none.",
+    },
+    "bootDelaySeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "How long instances with a higher boot order wait after its start. In seconds.",
+    },
+    "firmware": {
+      type: "string",
+      enum: ["bios","uefi"],
+      description: "How a virtual machine boots.",
+    },
+    "cpuModel": {
+      type: "string",
+      description: "Processor of a virtual machine. Default: the best that all workers have.",
+    },
+    "bridges": {
+      type: "array",
+      description: "Linux bridges of the worker; a virtual machine gets a network interface in each.",
+    },
+    "node": {
+      type: "string",
+      description: "The worker that it is pinned to; empty for none. An update can name only its current worker. By id; a request may give names.",
+    },
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   RecoverInstanceRequest: {
-    "from": {"type":"string","required":true,"description":"The worker that has the instance's disk, or its own worker to start it with a new or outdated disk."},
+    "from": {
+      type: "string",
+      required: true,
+      description: "The worker that has the instance's disk, or its own worker to start it with a new or outdated disk.",
+    },
   },
   RunCommandRequest: {
     "command": {"type":"array","required":true,"description":"The program and its arguments."},
-    "columns": {"type":"integer","minimum":1,"maximum":1000,"description":"Width of the terminal. With rows, it gives the command a terminal or resizes it."},
+    "columns": {
+      type: "integer",
+      minimum: 1,
+      maximum: 1000,
+      description: "Width of the terminal. With rows, it gives the command a terminal or resizes it.",
+    },
     "rows": {"type":"integer","minimum":1,"maximum":1000,"description":"Height of the terminal."},
   },
   TerminalInputRequest: {
     "input": {"type":"string","description":"base64"},
     "end": {"type":"boolean","description":"Closes the command's input."},
-    "columns": {"type":"integer","minimum":1,"maximum":1000,"description":"Width of the terminal. With rows, it gives the command a terminal or resizes it."},
+    "columns": {
+      type: "integer",
+      minimum: 1,
+      maximum: 1000,
+      description: "Width of the terminal. With rows, it gives the command a terminal or resizes it.",
+    },
     "rows": {"type":"integer","minimum":1,"maximum":1000,"description":"Height of the terminal."},
   },
   OpenConsoleRequest: {
-    "type": {"type":"string","required":true,"enum":["serial","vnc"],"description":"The serial port, which a later viewer takes over, or the display as RFB."},
+    "type": {
+      type: "string",
+      required: true,
+      enum: ["serial","vnc"],
+      description: "The serial port, which a later viewer takes over, or the display as RFB.",
+    },
   },
   CreateSnapshotRequest: {
     "name": {"type":"string","required":true,"description":"The name of the new image."},
   },
   CreateVolumeRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "bytes": {"type":"integer","required":true,"description":"Its size, rounded up to a multiple of 4 MiB."},
-    "pool": {"type":"string","description":"Default: the worker's data directory."},
-    "node": {"type":"string","description":"Its worker. Default: that of the first instance that uses it."},
-    "image": {"type":"string","description":"A qcow2 or raw image with its initial content."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "bytes": {
+      type: "integer",
+      required: true,
+      description: "Its size, rounded up to a multiple of 4 MiB. It can only grow. In bytes.",
+    },
+    "pool": {
+      type: "string",
+      default: "",
+      description: "Its storage pool; empty for the worker's data directory. By id; a request may give names.",
+    },
+    "node": {
+      type: "string",
+      default: "",
+      description: "Its first worker; empty for the worker of the first instance that uses it. By id; a request may give names.",
+    },
+    "image": {
+      type: "string",
+      default: "",
+      description: "A qcow2 or raw image with its initial content; empty for none. By id; a request may give names.",
+    },
+    "replicateTo": {
+      type: "string",
+      default: "",
+      description: "The worker that keeps a replica; empty for no replication. By id; a request may give names.",
+    },
+    "replicateEveryMinutes": {
+      type: "integer",
+      minimum: 1,
+      maximum: 10080,
+      description: "The time between replications. Default: 15 minutes. In minutes.",
+    },
+    "maxDataLossMinutes": {
+      type: "integer",
+      minimum: 0,
+      maximum: 525600,
+      description: "The longest span of writes that a failover may lose without a confirmation. Default: twice the interval. In minutes.",
+    },
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateVolumeRequest: {
-    "bytes": {"type":"integer","description":"Its size, which can only grow."},
-    "replicateTo": {"type":"string","description":"The worker that keeps a replica; empty to end the replication."},
-    "replicateEveryMinutes": {"type":"integer","minimum":1,"maximum":10080,"description":"Default: 15."},
-    "maxDataLossMinutes": {"type":"integer","minimum":0,"maximum":525600,"description":"The longest span of writes that a failover may lose without a confirmation. Default: twice the interval."},
+    "name": {"type":"string","description":"Its name: up to 128 printable characters."},
+    "bytes": {
+      type: "integer",
+      description: "Its size, rounded up to a multiple of 4 MiB. It can only grow. In bytes.",
+    },
+    "replicateTo": {
+      type: "string",
+      description: "The worker that keeps a replica; empty for no replication. By id; a request may give names.",
+    },
+    "replicateEveryMinutes": {
+      type: "integer",
+      minimum: 1,
+      maximum: 10080,
+      description: "The time between replications. Default: 15 minutes. In minutes.",
+    },
+    "maxDataLossMinutes": {
+      type: "integer",
+      minimum: 0,
+      maximum: 525600,
+      description: "The longest span of writes that a failover may lose without a confirmation. Default: twice the interval. In minutes.",
+    },
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   AttachVolumeRequest: {
     "instance": {"type":"string","required":true,"description":"Name or id of the instance."},
     "path": {"type":"string","description":"The mount point in a container."},
   },
   RecoverVolumeRequest: {
-    "from": {"type":"string","required":true,"description":"The worker whose copy the volume continues from."},
+    "from": {
+      type: "string",
+      required: true,
+      description: "The worker whose copy the volume continues from.",
+    },
   },
   VolumeSnapshotRequest: {
     "name": {"type":"string","required":true,"description":"The snapshot's name."},
   },
   CreatePoolRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "driver": {"type":"string","required":true,"enum":["directory","btrfs","lvmThin","zfs","shared"],"description":"The kind of storage."},
-    "source": {"type":"string","required":true,"description":"An absolute path, VG/THINPOOL for LVM, or a ZFS dataset."},
-    "nodes": {"type":"array","description":"The workers that must have it. Default: all that can use it."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "driver": {
+      type: "string",
+      required: true,
+      enum: ["directory","btrfs","lvmThin","zfs","shared"],
+      description: "The kind of storage.",
+    },
+    "source": {
+      type: "string",
+      required: true,
+      description: "An absolute path, VG/THINPOOL for LVM, or a ZFS dataset.",
+    },
+    "nodes": {
+      type: "array",
+      description: "The workers that must have it. Default: all that can use it.",
+    },
   },
   ExtendPoolRequest: {
     "nodes": {"type":"array","description":"The workers to add. Default: all that can use it."},
   },
   MigrateInstanceRequest: {
     "node": {"type":"string","description":"The target. Default: the scheduler chooses."},
-    "maxBytesPerSecond": {"type":"integer","description":"Limits the copy of each disk, and that of the memory."},
-    "maxPauseSeconds": {"type":"integer","minimum":1,"maximum":86400,"description":"The migration of a container fails instead of stopping it for longer."},
+    "maxBytesPerSecond": {
+      type: "integer",
+      description: "Limits the copy of each disk, and that of the memory.",
+    },
+    "maxPauseSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 86400,
+      description: "The migration of a container fails instead of stopping it for longer.",
+    },
   },
   CopyInstanceRequest: {
     "name": {"type":"string","required":true,"description":"The new instance's name."},
-    "node": {"type":"string","description":"The worker that gets its volumes. Default: the worker that has the data, or else the one with the most room."},
-    "pool": {"type":"string","description":"The pool of its volumes. Default: the pool of the same name if that worker has one."},
-    "running": {"type":"boolean","description":"Whether it starts. Default: yes, unless one of its ports is taken."},
+    "node": {
+      type: "string",
+      description: "The worker that gets its volumes. Default: the worker that has the data, or else the one with the most room.",
+    },
+    "pool": {
+      type: "string",
+      description: "The pool of its volumes. Default: the pool of the same name if that worker has one.",
+    },
+    "running": {
+      type: "boolean",
+      description: "Whether it starts. Default: yes, unless one of its ports is taken.",
+    },
   },
   ImportInstanceRequest: {
     "target.name": {"type":"string","required":true,"description":"The new instance's name."},
-    "target.node": {"type":"string","description":"The worker that gets its volumes. Default: the worker that has the data, or else the one with the most room."},
-    "target.pool": {"type":"string","description":"The pool of its volumes. Default: the pool of the same name if that worker has one."},
-    "target.running": {"type":"boolean","description":"Whether it starts. Default: yes, unless one of its ports is taken."},
+    "target.node": {
+      type: "string",
+      description: "The worker that gets its volumes. Default: the worker that has the data, or else the one with the most room.",
+    },
+    "target.pool": {
+      type: "string",
+      description: "The pool of its volumes. Default: the pool of the same name if that worker has one.",
+    },
+    "target.running": {
+      type: "boolean",
+      description: "Whether it starts. Default: yes, unless one of its ports is taken.",
+    },
     "bytes": {"type":"integer","required":true,"description":"The size of the archive."},
   },
   AddRepositoryRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
     "to": {"type":"string","required":true,"description":"A directory, or s3://BUCKET/PREFIX."},
-    "passphrase": {"type":"string","required":true,"description":"Encrypts the backups; at least 8 characters."},
-    "node": {"type":"string","description":"The worker that has the directory, or through which the bucket is reached. No other worker gets the passphrase. Default: the only worker for instances."},
-    "shared": {"type":"boolean","description":"Whether every worker for instances opens it, and so can read and delete all its backups. They must all have mounted a directory."},
-    "endpoint": {"type":"string","description":"For a bucket: the URL of its service. Default: Amazon S3."},
+    "passphrase": {
+      type: "string",
+      required: true,
+      description: "Encrypts the backups; at least 8 characters.",
+    },
+    "node": {
+      type: "string",
+      description: "The worker that has the directory, or through which the bucket is reached. No other worker gets the passphrase. Default: the only worker for instances.",
+    },
+    "shared": {
+      type: "boolean",
+      description: "Whether every worker for instances opens it, and so can read and delete all its backups. They must all have mounted a directory.",
+    },
+    "endpoint": {
+      type: "string",
+      description: "For a bucket: the URL of its service. Default: Amazon S3.",
+    },
     "region": {"type":"string","description":"For a bucket: its region."},
     "accessKey": {"type":"string","description":"For a bucket: the id of the access key."},
     "secretKey": {"type":"string","description":"For a bucket: the secret key."},
@@ -5472,109 +7342,386 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   },
   ScheduleRepositoryRequest: {
     "everyHours": {"type":"integer","description":"0 for on demand only."},
-    "verifyEveryHours": {"type":"integer","description":"Between checks, which read all data; 0 for on demand only."},
+    "verifyEveryHours": {
+      type: "integer",
+      description: "Between checks, which read all data; 0 for on demand only.",
+    },
     "instances": {"type":"array","description":"Names or ids; empty for all."},
-    "keepLast": {"type":"integer","description":"Keeps so many of each instance's newest backups."},
-    "keepHourly": {"type":"integer","description":"Keeps the last backup of so many hours that have one."},
-    "keepDaily": {"type":"integer","description":"Keeps the last backup of so many days that have one."},
-    "keepWeekly": {"type":"integer","description":"Keeps the last backup of so many weeks that have one."},
-    "keepMonthly": {"type":"integer","description":"Keeps the last backup of so many months that have one."},
+    "keepLast": {
+      type: "integer",
+      description: "Keeps so many of each instance's newest backups.",
+    },
+    "keepHourly": {
+      type: "integer",
+      description: "Keeps the last backup of so many hours that have one.",
+    },
+    "keepDaily": {
+      type: "integer",
+      description: "Keeps the last backup of so many days that have one.",
+    },
+    "keepWeekly": {
+      type: "integer",
+      description: "Keeps the last backup of so many weeks that have one.",
+    },
+    "keepMonthly": {
+      type: "integer",
+      description: "Keeps the last backup of so many months that have one.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   SaveInstancesRequest: {
-    "instances": {"type":"array","description":"Names or ids. Default: those of the schedule, which are all unless it names some."},
+    "instances": {
+      type: "array",
+      description: "Names or ids. Default: those of the schedule, which are all unless it names some.",
+    },
   },
   BackupFileRequest: {
-    "path": {"type":"string","required":true,"description":"In a container, or within a virtual machine's file system. A final slash lists a directory."},
-    "volume": {"type":"string","description":"The volume's name when it was saved. Default: the root disk, or the volume that a container had mounted there."},
-    "partition": {"type":"integer","minimum":1,"maximum":128,"description":"Default: the first that has the path."},
+    "path": {
+      type: "string",
+      required: true,
+      description: "In a container, or within a virtual machine's file system. A final slash lists a directory.",
+    },
+    "volume": {
+      type: "string",
+      description: "The volume's name when it was saved. Default: the root disk, or the volume that a container had mounted there.",
+    },
+    "partition": {
+      type: "integer",
+      minimum: 1,
+      maximum: 128,
+      description: "Default: the first that has the path.",
+    },
   },
   SimulateScalingRequest: {
     "load": {"type":"array","required":true,"description":"The total load over time, in steps."},
-    "minutes": {"type":"integer","minimum":1,"maximum":10080,"description":"Length of the simulation; default: 60."},
-    "cloud": {"type":"string","description":"id or name of the cloud that it runs in; empty for the cluster's own workers"},
-    "image": {"type":"string","description":"id or name"},
-    "flavor": {"type":"string","description":"id or name"},
-    "backendNetwork": {"type":"string","description":"that its instances are in; empty for none, in a cloud for its usual one"},
-    "keypair": {"type":"string","description":"whose key can log in to them; of the cloud if it runs there"},
-    "capabilities": {"type":"array","description":"Linux capabilities that containers keep beyond the default"},
-    "maxProcesses": {"type":"integer","description":"limit on the processes and threads of a container"},
-    "command": {"type":"array","description":"what each instance runs; empty for the image's command"},
-    "zone": {"type":"string","description":"only workers of this zone; empty for any"},
-    "minSize": {"type":"integer","description":"the fewest instances"},
-    "maxSize": {"type":"integer","description":"0 for the same as minSize"},
-    "scaleOutThreshold": {"type":"number","description":"utilization, from 0 to 1, above which instances are added"},
-    "scaleInThreshold": {"type":"number","description":"utilization below which instances are removed"},
-    "scaleBy": {"type":"string","description":"cpu, or the capacity of one instance, such as requests:100 or connections:500"},
-    "fixedSize": {"type":"integer","description":"a fixed instance count; 0 to autoscale"},
-    "schedules": {"type":"array","description":"minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'"},
-    "port": {"type":"integer","description":"that the load balancers listen on"},
-    "instancePort": {"type":"integer","description":"0 for the same as port"},
-    "protocol": {"type":"string","description":"http balances each request, tcp each connection"},
-    "healthPath": {"type":"string","description":"HTTP path for health checks; empty to only connect"},
-    "tlsPort": {"type":"integer","description":"that serves TLS once the cluster has a domain"},
-    "onlyTls": {"type":"boolean","description":"whether plain HTTP is redirected to TLS"},
-    "drainSeconds": {"type":"integer","description":"how long requests may take to finish before an instance or load balancer stops"},
-    "requestTimeoutSeconds": {"type":"integer","description":"how long a client may take to send its HTTP request"},
-    "maxConnectionsPerClient": {"type":"integer","description":"open connections from one address; 0 for no limit"},
-    "trustedProxies": {"type":"array","description":"addresses or ranges whose forwarded headers are kept"},
-    "healthHost": {"type":"string","description":"the Host header of health checks; empty for the cluster's first domain"},
-    "healthStatus": {"type":"string","description":"the statuses that pass a health check, such as 200-399,401"},
-    "healthIntervalSeconds": {"type":"integer","description":"time between the checks of a healthy instance"},
-    "healthTimeoutSeconds": {"type":"integer","description":"how long an instance may take to answer a check"},
-    "stickySessions": {"type":"boolean","description":"whether a cookie keeps each browser on one instance"},
-    "proxyProtocol": {"type":"string","description":"off, v1 or v2: the PROXY header that gives a tcp cluster the client's address"},
-    "floatingAddress": {"type":"string","description":"a free IPv4 address in the workers' subnet, which one load balancer holds; empty for none"},
-    "dnsName": {"type":"string","description":"a full name, or a label in Covey's or the cloud's DNS zone; empty for its name"},
-    "createBastion": {"type":"boolean","description":"whether its network gets an SSH bastion"},
-    "bastionImage": {"type":"string","description":"id or name; empty for that of the others"},
-    "bastionPort": {"type":"integer","description":"the worker's port for the bastion; 0 for a free one"},
-    "vpnRoute": {"type":"string","description":"id or name of the route that its instances carry inbounds of; empty for none"},
-    "masquerade": {"type":"string","description":"the site that these inbounds look like"},
-    "blockTorrents": {"type":"boolean","description":"whether its inbounds block BitTorrent"},
-    "responseTimeoutSeconds": {"type":"integer","description":"how long an instance may stay silent before or during an HTTP response"},
-    "idleTimeoutSeconds": {"type":"integer","description":"how long a WebSocket or a TCP connection may stay without traffic"},
-    "startupTimeoutSeconds": {"type":"integer","description":"how long an instance may take to become healthy; 0 for 120, in a cloud 600"},
-    "unhealthyTimeoutSeconds": {"type":"integer","description":"how long it may then fail its checks before it is replaced; 0 for the same default"},
-    "shutdownSeconds": {"type":"integer","description":"how long a drained instance has between SIGTERM and SIGKILL"},
-    "releaseCommand": {"type":"string","description":"runs once from each new version before its first instance starts; empty for none"},
-    "releaseTimeoutSeconds": {"type":"integer","description":"how long the release command may take"},
-    "rollout.mode": {"type":"string","description":"lazy keeps existing instances; rolling replaces them"},
-    "rollout.maxSurge": {"type":"integer","description":"extra instances during an update"},
-    "rollout.minReady": {"type":"integer","description":"seconds that a new instance must be healthy before an old one stops"},
-    "rollout.canary": {"type":"integer","description":"how many are replaced before the update pauses; 0 for all"},
-    "rollout.maxUnavailable": {"type":"integer","description":"how many may be missing during an update"},
-    "rebalance": {"type":"boolean","description":"whether instances move to stay spread over zones and workers"},
+    "minutes": {
+      type: "integer",
+      minimum: 1,
+      maximum: 10080,
+      description: "Length of the simulation; default: 60.",
+    },
+    "cloud": {
+      type: "string",
+      description: "Name or id of the cloud to run in; empty for the cluster's own workers.",
+    },
+    "image": {"type":"string","description":"The image of each instance, by name or id."},
+    "flavor": {
+      type: "string",
+      description: "The flavor (processors, memory and disk) of each instance, by name or id.",
+    },
+    "backendNetwork": {
+      type: "string",
+      description: "The network to attach to. Empty stands for none, and in a cloud for the cloud's default network.",
+    },
+    "keypair": {
+      type: "string",
+      description: "The keypair that can log in as root; empty for none.",
+    },
+    "capabilities": {
+      type: "array",
+      description: "Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo.",
+    },
+    "maxProcesses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 4194304,
+      description: "The limit on the processes and threads of a container.",
+    },
+    "command": {
+      type: "array",
+      description: "What a container runs; empty for its image's command.",
+    },
+    "environment": {"type":"object","description":"Variables of a container; null removes one."},
+    "secrets": {
+      type: "object",
+      description: "Names of secrets by the variable or the absolute file path that holds them in a container; null removes one.",
+    },
+    "userData": {
+      type: "string",
+      description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
+    },
+    "zone": {
+      type: "string",
+      description: "Only workers of this zone run the instances; empty for any zone.",
+    },
+    "shutdownSeconds": {
+      type: "integer",
+      description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "minSize": {"type":"integer","minimum":1,"maximum":100,"description":"The fewest instances."},
+    "maxSize": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "The most instances; 0 for the same as the minimum.",
+    },
+    "scaleOutThreshold": {
+      type: "number",
+      description: "The utilization, from 0.05 to 1, above which instances are added.",
+    },
+    "scaleInThreshold": {
+      type: "number",
+      description: "The utilization below which instances are removed.",
+    },
+    "scaleBy": {
+      type: "string",
+      description: "The scaling metric: cpu, or the capacity of one instance, such as requests:100 (per second) or connections:500.",
+    },
+    "fixedSize": {
+      type: "integer",
+      description: "A fixed number of instances; 0 to scale with the load.",
+    },
+    "schedules": {
+      type: "array",
+      description: "Minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.",
+    },
+    "port": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The port that the load balancers listen on. Only a cluster that serves a VPN route needs none.",
+    },
+    "instancePort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The port that each instance listens on; 0 for the load balancers' port.",
+    },
+    "protocol": {
+      type: "string",
+      enum: ["http","tcp"],
+      description: "Whether each request (http) or each connection (tcp) is balanced.",
+    },
+    "healthPath": {
+      type: "string",
+      description: "The HTTP path of health checks, such as /health; empty to only connect.",
+    },
+    "tlsPort": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      description: "The port that serves TLS once the cluster has a domain with a certificate.",
+    },
+    "onlyTls": {
+      type: "boolean",
+      description: "Whether plain HTTP is redirected to the TLS port.",
+    },
+    "drainSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "How long requests may take to finish before an instance or a load balancer stops.",
+    },
+    "requestTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      description: "How long a client may take to send the headers of an HTTP request and the first 32 KB of its body.",
+    },
+    "maxConnectionsPerClient": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000000,
+      description: "How many connections one IPv4 address or IPv6 /64 may keep open; 0 for no limit.",
+    },
+    "trustedProxies": {
+      type: "array",
+      description: "Addresses or ranges whose X-Forwarded headers are kept. They are exempt from the connection limit.",
+    },
+    "responseTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      description: "How long an instance may stay silent before or during an HTTP response.",
+    },
+    "idleTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      description: "How long a WebSocket or a TCP connection may stay without traffic.",
+    },
+    "healthHost": {
+      type: "string",
+      description: "The Host header of health checks; empty for the cluster's first domain.",
+    },
+    "healthStatus": {
+      type: "string",
+      description: "The statuses that pass a health check, such as 200-399,401.",
+    },
+    "healthIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 300,
+      description: "The time between the checks of a healthy instance.",
+    },
+    "healthTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 60,
+      description: "How long an instance may take to answer a check.",
+    },
+    "stickySessions": {
+      type: "boolean",
+      description: "Whether a cookie keeps each browser on one instance. Only for HTTP.",
+    },
+    "proxyProtocol": {
+      type: "string",
+      enum: ["off","v1","v2"],
+      description: "The PROXY header that gives instances the client's address. Only for TCP.",
+    },
+    "floatingAddress": {
+      type: "string",
+      description: "A free IPv4 address in the workers' subnet that one load balancer holds, and that another takes over when it fails; empty for none.",
+    },
+    "startupTimeoutSeconds": {
+      type: "integer",
+      description: "How long an instance may take from its start to its first passed health check; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "unhealthyTimeoutSeconds": {
+      type: "integer",
+      description: "How long an instance that was healthy may fail its checks before it is replaced; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "releaseCommand": {
+      type: "string",
+      description: "A command, such as a migration, that runs once in a container of each new version before its first instance starts; empty for none.",
+    },
+    "releaseTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 86400,
+      description: "How long the release command may take, including the download of its image.",
+    },
+    "rollout.mode": {
+      type: "string",
+      enum: ["lazy","rolling"],
+      description: "Whether an update keeps the running instances (lazy) or replaces them (rolling).",
+    },
+    "rollout.maxSurge": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many extra instances may run during an update.",
+    },
+    "rollout.minReady": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "For how many seconds a new instance must be healthy before an old one stops.",
+    },
+    "rollout.canary": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances are replaced before the update pauses; 0 for all.",
+    },
+    "rollout.maxUnavailable": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances may be missing during a rolling update. It must be at least 1 if the surge is 0.",
+    },
+    "rebalance": {
+      type: "boolean",
+      description: "Whether instances are moved to keep them spread over zones and workers.",
+    },
+    "dnsName": {
+      type: "string",
+      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.",
+    },
+    "createBastion": {"type":"boolean","description":"Whether the network gets an SSH bastion."},
+    "bastionImage": {
+      type: "string",
+      description: "The bastion's image, which needs OpenSSH; empty for the cluster's image.",
+    },
+    "bastionPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The worker's port for the bastion; 0 for a free port.",
+    },
+    "vpnRoute": {
+      type: "string",
+      description: "The route in which each instance, as a worker, gets an inbound; empty for none.",
+    },
+    "masquerade": {"type":"string","description":"The site that these inbounds masquerade as."},
+    "blockTorrents": {"type":"boolean","description":"Whether these inbounds block BitTorrent."},
   },
   AddDomainRequest: {
-    "name": {"type":"string","required":true,"description":"A DNS name with an optional path, such as www.example.org, *.example.org or example.org/api."},
-    "cluster": {"type":"string","description":"The elastic cluster that serves it, unless the URL names one."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "A DNS name with an optional path, such as www.example.org, *.example.org or example.org/api.",
+    },
+    "cluster": {
+      type: "string",
+      description: "The elastic cluster that serves it, unless the URL names one.",
+    },
     "instance": {"type":"string","description":"The single instance that serves it."},
-    "port": {"type":"integer","description":"The port inside that instance. Defaults to the only one that it publishes."},
-    "passthrough": {"type":"boolean","description":"Passes TLS on by server name, for an application that has its own certificate."},
+    "port": {
+      type: "integer",
+      description: "The port inside that instance. Defaults to the only one that it publishes.",
+    },
+    "passthrough": {
+      type: "boolean",
+      description: "Forwards TLS by server name, for an application that has its own certificate.",
+    },
     "allowHttp": {"type":"boolean","description":"Serves plain HTTP instead of redirecting it."},
-    "directory": {"type":"string","description":"ACME directory URL. Defaults to that of the masters' certificate, or to Let's Encrypt."},
+    "directory": {
+      type: "string",
+      description: "ACME directory URL. Defaults to that of the masters' certificate, or to Let's Encrypt.",
+    },
     "email": {"type":"string","description":"Contact address for the ACME account."},
-    "agree": {"type":"boolean","description":"Accepts the ACME server's terms of service. A request without a certificate implies it."},
+    "agree": {
+      type: "boolean",
+      description: "Accepts the ACME server's terms of service. A request without a certificate implies it.",
+    },
     "certificate": {"type":"string","description":"Certificate chain in PEM format."},
     "key": {"type":"string","description":"Its unencrypted key, in PEM."},
   },
   UpdateDomainRequest: {
     "allowHttp": {"type":"boolean","description":"Serves plain HTTP instead of redirecting it."},
-    "certificate": {"type":"string","description":"Certificate chain in PEM format, for all paths of the host. It ends renewal by ACME."},
+    "certificate": {
+      type: "string",
+      description: "Certificate chain in PEM format, for all paths of the host. It ends renewal by ACME.",
+    },
     "key": {"type":"string","description":"Its unencrypted key, in PEM."},
   },
   CreateCloudRequest: {
-    "name": {"type":"string","required":true,"description":"Its name: up to 128 printable characters."},
-    "secret": {"type":"string","required":true,"description":"The user's password, or the application credential's secret."},
-    "authUrl": {"type":"string","required":true,"description":"Keystone URL, such as https://cloud.example.org:5000/v3."},
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "secret": {
+      type: "string",
+      required: true,
+      description: "The user's password, or the application credential's secret.",
+    },
+    "authUrl": {
+      type: "string",
+      required: true,
+      description: "Keystone URL, such as https://cloud.example.org:5000/v3.",
+    },
     "region": {"type":"string","description":"The cloud's region, if it has several."},
-    "user": {"type":"string","required":true,"description":"A user's name, or the id of an application credential."},
-    "domain": {"type":"string","description":"Domain of the user and the project; none with an application credential."},
-    "project": {"type":"string","description":"The project to work in; none with an application credential."},
+    "user": {
+      type: "string",
+      required: true,
+      description: "A user's name, or the id of an application credential.",
+    },
+    "domain": {
+      type: "string",
+      description: "Domain of the user and the project; none with an application credential.",
+    },
+    "project": {
+      type: "string",
+      description: "The project to work in; none with an application credential.",
+    },
     "network": {"type":"string","required":true,"description":"Default network for servers."},
     "publicNetwork": {"type":"string","description":"External network for public addresses."},
     "dnsZone": {"type":"string","description":"DNS zone for cluster names."},
-    "caCertificate": {"type":"string","description":"CA certificates in PEM format, if the cloud uses a private CA."},
+    "caCertificate": {
+      type: "string",
+      description: "CA certificates in PEM format, if the cloud uses a private CA.",
+    },
   },
 };

@@ -9,7 +9,7 @@ const PROXY_VERSIONS = [
   { value: "off", label: "Off" },
   { value: "v1", label: "Version 1" },
   { value: "v2", label: "Version 2" },
-];
+] as const;
 
 /** The limits, health checks and floating address of an elastic cluster's load balancers. */
 export default function BalancerSettings({ item, onClose }: { item: Cluster; onClose(): void }) {

@@ -11,23 +11,15 @@ import { DnsNameFields, orderCertificate } from "./DnsNameFields";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor, missing } from "./ImageAndFlavor";
 import { LifecycleFields } from "./LifecycleFields";
-import { MAX_PROCESSES, PrivilegeFields } from "./PrivilegeFields";
+import { PrivilegeFields } from "./PrivilegeFields";
 import { SecretFields } from "./SecretFields";
 import { SizeFields } from "./SizeFields";
 import { StartFields } from "./StartFields";
 import { useForm } from "./useForm";
 import { useOperation } from "./useOperation";
 
-/** The API describes no defaults for an elastic cluster. These suit a small website. */
-const SUGGESTED = {
-  minSize: 2,
-  maxSize: 6,
-  scaleBy: "cpu",
-  port: 80,
-  scaleOutThreshold: 0.7,
-  scaleInThreshold: 0.2,
-  maxProcesses: MAX_PROCESSES,
-};
+/** Beyond the API's defaults, these suit a small website. */
+const SUGGESTED = { minSize: 2, maxSize: 6, port: 80 };
 
 /** Creates an elastic cluster on workers or in a cloud. */
 export default function NewElastic({ onClose }: { onClose(): void }) {

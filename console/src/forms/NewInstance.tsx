@@ -19,7 +19,7 @@ import { FormDialog } from "./FormDialog";
 import { missing } from "./ImageAndFlavor";
 import { PORT_ERROR } from "./inbound";
 import { PlaceFields } from "./PlaceFields";
-import { MAX_PROCESSES, PrivilegeFields } from "./PrivilegeFields";
+import { PrivilegeFields } from "./PrivilegeFields";
 import { SecretFields } from "./SecretFields";
 import { StartFields } from "./StartFields";
 import { useCreate } from "./useCreate";
@@ -30,11 +30,7 @@ const NO_PORTS: Record<"outside" | "inside", number | null> = { outside: null, i
 export default function NewInstance({ onClose }: { onClose(): void }) {
   const images = useItems("images").items;
   const flavors = useItems("flavors").items;
-  const form = useForm(
-    "CreateInstanceRequest",
-    { class: "keep", firmware: "bios", maxProcesses: MAX_PROCESSES },
-    NO_PORTS,
-  );
+  const form = useForm("CreateInstanceRequest", { firmware: "bios" }, NO_PORTS);
   const action = useCreate("instances", sender("POST", apiPath("instances")), onClose);
   const [flavor, setFlavor] = useState<string>();
   const { outside, inside, prefer } = form.values;

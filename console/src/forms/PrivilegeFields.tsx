@@ -1,9 +1,6 @@
 import { FieldRow } from "~/ui/Field";
 import { useEnclosingForm } from "./useForm";
 
-/** The API's default, which its description does not state. */
-export const MAX_PROCESSES = 2048;
-
 const CAPABILITIES = [
   { value: [], label: "None" },
   { value: ["NET_RAW"], label: "NET_RAW", hint: "Raw sockets, as for tcpdump." },

@@ -48,9 +48,9 @@ const INBOUNDS: ListedKind<Inbound> = {
     { name: "Route", of: ({ routeName }) => routeName || <span className={t["muted"]}>None</span> },
     {
       name: "Protocol and transport",
-      of: ({ way, fallback }) => (
+      of: ({ stack, fallback }) => (
         <>
-          {way}
+          {stack}
           {fallback ? <span className={t["muted"]}> · fallback</span> : null}
         </>
       ),
@@ -99,6 +99,6 @@ function RowMenu({ item }: { item: Inbound }) {
 }
 
 function searchText(inbound: Inbound): string {
-  const { name, hopNames, nodeName, routeName, masquerade, way, serverNames } = inbound;
-  return [name, ...hopNames, nodeName, routeName, masquerade, way, ...serverNames].join(" ");
+  const { name, hopNames, nodeName, routeName, masquerade, stack, serverNames } = inbound;
+  return [name, ...hopNames, nodeName, routeName, masquerade, stack, ...serverNames].join(" ");
 }

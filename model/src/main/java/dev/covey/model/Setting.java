@@ -6,9 +6,15 @@ import java.lang.annotation.RetentionPolicy;
 /**
  * Marks a record component that users set. The API's requests, its document and the command line's options are derived
  * from it. The description is the component's {@code @param} tag, without the unit.
+ *
+ * <p>A record of settings can be a part of another one. With {@code @JsonUnwrapped} its fields appear among those of
+ * the outer record. As a setting with the default <code>{}</code>, it is a nested object that is patched field by
+ * field.
  */
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Setting {
+    /** The {@link #option} of a setting whose option, if it has one, is written by hand. */
+    String NO_OPTION = "none";
 
     /**
      * The default value, as JSON. Without one the setting is required, unless it is optional or computed. A stored row
@@ -48,4 +54,10 @@ public @interface Setting {
 
     /** The option's value if the user leaves it out. */
     String optionDefault() default "";
+
+    /** Follows the description in the option's help, in place of the sentence about its format or default. */
+    String optionHelp() default "";
+
+    /** True for a list whose items may contain commas, so that its option takes one item at a time. */
+    boolean itemsHaveCommas() default false;
 }

@@ -42,7 +42,11 @@ public final class KindCommands {
 
     private KindCommands(Kind kind) {
         this.kind = kind;
-        this.description = KindDescriptionReader.read(resource(commandName(kind) + ".json"));
+        this.description = description(commandName(kind));
+    }
+
+    static KindDescription description(String command) {
+        return KindDescriptionReader.read(resource(command + ".json"));
     }
 
     /** Returns the names of the derived commands, such as {@code user}. */

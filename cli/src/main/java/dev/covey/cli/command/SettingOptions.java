@@ -16,11 +16,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The options with which a derived command sets a resource's fields, or fills the request of an action. */
-final class SettingOptions {
+public final class SettingOptions {
 
     private final boolean creates;
     private final boolean updates;
     private final List<Option> options;
+
+    /** Returns the options that update the settings of a kind whose commands are written by hand. */
+    public static SettingOptions forUpdateOf(String kind) {
+        return new SettingOptions(KindCommands.description(kind).options(), "update");
+    }
 
     SettingOptions(List<Option> settings, String verb) {
         creates = verb.equals("create");
@@ -31,7 +36,8 @@ final class SettingOptions {
                 .toList();
     }
 
-    void addTo(CommandSpec command) {
+    /** Adds the options to a command or a mixin. */
+    public void addTo(CommandSpec command) {
         options.forEach(option -> command.addOption(spec(option)));
     }
 
@@ -55,6 +61,7 @@ final class SettingOptions {
                         .splitRegex(" *, *")
                         .splitRegexSynopsisLabel(",")
                         .build();
+            case "number" -> spec.type(Double.class).build();
             case "integer" ->
                 spec.type(
                                 switch (option.format()) {
@@ -68,7 +75,7 @@ final class SettingOptions {
     }
 
     /** Returns the request's body for the options that were given. */
-    ObjectNode body(CommandSpec command, GlobalOptions global) {
+    public ObjectNode body(CommandSpec command, GlobalOptions global) {
         ObjectNode body = Json.object();
         for (Option option : options) {
             Object value = command.findOption(option.name()).getValue();
@@ -90,14 +97,18 @@ final class SettingOptions {
         }
     }
 
-    private static void put(ObjectNode body, Option option, Object value, GlobalOptions global) {
-        String field = option.field();
+    private static void put(ObjectNode request, Option option, Object value, GlobalOptions global) {
+        int dot = option.field().indexOf('.');
+        ObjectNode body =
+                dot < 0 ? request : request.withObjectProperty(option.field().substring(0, dot));
+        String field = option.field().substring(dot + 1);
         switch (value) {
             case Boolean on
             when option.type().equals("switch") ->
                 body.withObjectProperty(Api.Resource.LABELS).put(field, on ? null : "off");
             case Boolean flag -> body.put(field, flag);
             case Long number -> body.put(field, number);
+            case Double number -> body.put(field, number);
             case BigDecimal cores -> body.put(field, ApiRequests.milli(option.name(), cores));
             case List<?> items
             when option.type().equals("labels") ->

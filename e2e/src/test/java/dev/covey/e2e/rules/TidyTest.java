@@ -78,10 +78,7 @@ final class TidyTest {
         String text = "^ +(\\+ )?\".{1,85}\"[,;]?$|`[^`]{40,}`|\"[^\"]{70,}\"";
         Pattern unbreakable = Pattern.compile("https?://\\S{30}|[0-9a-f]{64}|^import |" + text);
         for (Path file : RepositoryFiles.files(".java", ".ts", ".tsx", ".sh", ".awk", ".proto")) {
-            // Nobody reads or changes what a program has written.
-            if (RepositoryFiles.lines(file).stream().limit(1).anyMatch(line -> line.endsWith("Do not edit."))) {
-                continue;
-            }
+
             int columns = file.toString().endsWith(".java") ? 120 : 100;
             report(
                     file,

@@ -36,7 +36,7 @@ record ElasticCollector(MetricsPage page, ViewContext views) {
         Instant now = views.live().time().instant();
         String[] name = {"name", cluster.name()};
         ElasticState state = ElasticState.of(views.resources().view(), cluster.id())
-                .orElseGet(() -> ElasticState.first(policy.least()));
+                .orElseGet(() -> ElasticState.first(policy.minSize()));
         page.state(
                 "covey_elastic_state",
                 "State of an elastic cluster.",
@@ -47,7 +47,7 @@ record ElasticCollector(MetricsPage page, ViewContext views) {
         page.add(
                 "covey_elastic_max_instances",
                 "Most instances that it may have now.",
-                policy.at(now).most(),
+                policy.at(now).maxSize(),
                 name);
         new ElasticMetrics(views.metrics())
                 .load(cluster.id(), now)

@@ -33,7 +33,7 @@ record VpnWorkloads(ClusterMetrics metrics) implements ProductWorkloads {
                     case VPN -> inbound.spec().passes(node);
                     case BALANCER ->
                         inbound.spec().node().equals(node)
-                                && inbound.spec().settings().ownSite();
+                                && inbound.spec().settings().site().ownSite();
                     case INSTANCES -> false;
                 })
                 .map(inbound -> inbound);

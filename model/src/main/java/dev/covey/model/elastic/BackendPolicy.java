@@ -2,26 +2,32 @@ package dev.covey.model.elastic;
 
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Setting;
 import java.util.stream.Stream;
 
 /**
  * How the load balancers of an elastic cluster check its instances and connect to them.
  *
- * @param healthHost the Host header of health checks; empty for the cluster's first domain
- * @param healthStatus the statuses that pass a health check, such as 200-399,401
- * @param healthIntervalSeconds time between the checks of a healthy instance
- * @param healthTimeoutSeconds how long an instance may take to answer a check
- * @param stickySessions whether a cookie keeps each browser on one instance; only for HTTP
- * @param proxyProtocol the PROXY header that gives instances the client's address; only for TCP
+ * @param healthHost The Host header of health checks; empty for the cluster's first domain.
+ * @param healthStatus The statuses that pass a health check, such as 200-399,401.
+ * @param healthIntervalSeconds The time between the checks of a healthy instance.
+ * @param healthTimeoutSeconds How long an instance may take to answer a check.
+ * @param stickySessions Whether a cookie keeps each browser on one instance. Only for HTTP.
+ * @param proxyProtocol The PROXY header that gives instances the client's address. Only for TCP.
  */
 @Copyable
 public record BackendPolicy(
-        String healthHost,
-        String healthStatus,
+        @Setting(byDefault = "\"\"", label = "HOST") String healthHost,
+        @Setting(byDefault = "\"200-399\"", label = "CODES") String healthStatus,
+
+        @Setting(byDefault = "1", min = 1, max = 300, option = "--health-interval", label = "SECONDS")
         int healthIntervalSeconds,
+
+        @Setting(byDefault = "5", min = 1, max = 60, option = "--health-timeout", label = "SECONDS")
         int healthTimeoutSeconds,
-        boolean stickySessions,
-        ProxyProtocol proxyProtocol)
+
+        @Setting(byDefault = "false", option = "--sticky") boolean stickySessions,
+        @Setting(byDefault = "\"off\"", label = "off|v1|v2") ProxyProtocol proxyProtocol)
         implements BackendPolicyBuilder.With {
 
     /** The time-out is long because marking a slow, overloaded instance down would shift its load to the others. */

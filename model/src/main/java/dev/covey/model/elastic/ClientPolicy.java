@@ -1,6 +1,7 @@
 package dev.covey.model.elastic;
 
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Setting;
 import dev.covey.model.net.CidrBlock;
 import dev.covey.model.net.HostLiterals;
 import java.util.List;
@@ -8,19 +9,33 @@ import java.util.List;
 /**
  * What the load balancers of an elastic cluster accept from clients.
  *
- * @param requestTimeoutSeconds how long a client may take to send the headers of an HTTP request and the first 32 KB of
- *     its body
- * @param maxConnectionsPerClient open connections from one IPv4 address or IPv6 /64; 0 for no limit
- * @param trustedProxies addresses or CIDR ranges whose forwarded headers are kept, and which are exempt from the
- *     connection limit
- * @param responseTimeoutSeconds how long an instance may stay silent before or during an HTTP response
- * @param idleTimeoutSeconds how long a WebSocket or a TCP connection may stay without traffic
+ * @param requestTimeoutSeconds How long a client may take to send the headers of an HTTP request and the first 32 KB of
+ *     its body.
+ * @param maxConnectionsPerClient How many connections one IPv4 address or IPv6 /64 may keep open; 0 for no limit.
+ * @param trustedProxies Addresses or ranges whose X-Forwarded headers are kept. They are exempt from the connection
+ *     limit.
+ * @param responseTimeoutSeconds How long an instance may stay silent before or during an HTTP response.
+ * @param idleTimeoutSeconds How long a WebSocket or a TCP connection may stay without traffic.
  */
 public record ClientPolicy(
+        @Setting(byDefault = "10", min = 1, max = 3600, option = "--request-timeout", label = "SECONDS")
         int requestTimeoutSeconds,
+
+        @Setting(byDefault = "500", min = 0, max = 1000000, option = "--max-client-connections")
         int maxConnectionsPerClient,
+
+        @Setting(byDefault = "[]", option = "--trusted-proxy", label = "CIDR")
         List<String> trustedProxies,
+
+        @Setting(
+                byDefault = "300",
+                min = 1,
+                max = MAX_TIMEOUT_SECONDS,
+                option = "--response-timeout",
+                label = "SECONDS")
         int responseTimeoutSeconds,
+
+        @Setting(byDefault = "3600", min = 1, max = MAX_TIMEOUT_SECONDS, option = "--idle-timeout", label = "SECONDS")
         int idleTimeoutSeconds) {
 
     /** For a load balancer that faces the internet. */

@@ -1,8 +1,10 @@
 package dev.covey.model.elastic;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceLookup;
+import dev.covey.model.Setting;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.SharedPorts;
@@ -12,7 +14,7 @@ import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.net.CidrBlock;
 import dev.covey.model.net.HostPort;
 import dev.covey.model.net.VirtualIp;
-import dev.covey.model.vpn.InboundSettings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
  * @param vpn present if the instances join as VPN workers, in which case there is no load balancer
  * @param lifecycle the instances' deadlines and the release command
  * @param savedRollout the cluster's own roll-out settings, while {@code rollout} holds those of a single roll-out
+ * @param rebalance whether healthy instances are replaced to restore an even spread
  */
 @Copyable
 public record ElasticSpec(
@@ -40,16 +43,17 @@ public record ElasticSpec(
         int version,
         ScalingPolicy scale,
         ListenerSpec listener,
-        Rollout rollout,
+        RolloutPolicy rollout,
         String dnsName,
         Optional<Bastion> bastion,
         Optional<Vpn> vpn,
         LifecyclePolicy lifecycle,
-        Optional<Rollout> savedRollout)
+        Optional<RolloutPolicy> savedRollout,
+        boolean rebalance)
         implements ElasticSpecBuilder.With {
 
     /**
-     * The settings of the inbounds that elastic workers serve. The names are those of {@link InboundSettings}.
+     * The settings of the inbounds that elastic workers serve.
      *
      * @param route id of the inbounds' route
      */
@@ -87,7 +91,8 @@ public record ElasticSpec(
     }
 
     /** Creates a spec without a custom DNS name, bastion or VPN settings. */
-    public ElasticSpec(InstanceSpec member, int version, ScalingPolicy policy, ListenerSpec spec, Rollout rollout) {
+    public ElasticSpec(
+            InstanceSpec member, int version, ScalingPolicy policy, ListenerSpec spec, RolloutPolicy rollout) {
         this(
                 member,
                 version,
@@ -97,11 +102,13 @@ public record ElasticSpec(
                 "",
                 Optional.empty(),
                 Optional.empty(),
-                LifecyclePolicy.defaults(member.runsInCloud()),
-                Optional.empty());
+                LifecyclePolicy.DEFAULT,
+                Optional.empty(),
+                true);
     }
 
     public ElasticSpec {
+        lifecycle = lifecycle.resolved(member.runsInCloud());
         FieldChecks.range("version", version, 1, Integer.MAX_VALUE);
         FieldChecks.that(
                 dnsName.isEmpty() || (dnsName.length() <= 253 && dnsName.matches(LABEL + "(\\." + LABEL + ")*")),
@@ -117,11 +124,7 @@ public record ElasticSpec(
                 "backendNetwork",
                 "is required for the bastion to connect to.");
         // VPN workers have no load balancer, so only they can omit its ports.
-        FieldChecks.require(
-                vpn.isPresent()
-                        || (listener.port().isPresent() && listener.inside().isPresent()),
-                "port",
-                "is required.");
+        FieldChecks.require(vpn.isPresent() || listener.port() != 0, "port", "is required.");
         FieldChecks.require(member.ports().isEmpty(), "ports", "cannot be set: ports are allocated per instance.");
         FieldChecks.require(
                 lifecycle.releaseCommand().isEmpty() || (!member.runsInCloud() && vpn.isEmpty()),
@@ -159,13 +162,13 @@ public record ElasticSpec(
     }
 
     /** Returns the settings that a roll-out has unless it is given its own. */
-    public Rollout defaultRollout() {
+    public RolloutPolicy defaultRollout() {
         return savedRollout.orElse(rollout);
     }
 
     /** Returns a copy whose current roll-out has settings of its own, or the cluster's again. */
-    public ElasticSpec overridingRollout(Optional<Rollout> once) {
-        Optional<Rollout> saved = once.map(_ -> defaultRollout());
+    public ElasticSpec overridingRollout(Optional<RolloutPolicy> once) {
+        Optional<RolloutPolicy> saved = once.map(_ -> defaultRollout());
         return with().rollout(once.orElse(defaultRollout())).savedRollout(saved).build();
     }
 
@@ -176,36 +179,51 @@ public record ElasticSpec(
                 _ -> !setting.keypair().isEmpty() && !setting.network().isEmpty());
         return with().member(earlier)
                 .version(number)
-                .rollout(rollout.withoutCanary())
+                .rollout(rollout.withCanary(0))
                 .bastion(kept)
                 .build();
     }
 
     /**
-     * Where the instances are reached, on some of the workers.
+     * Where the instances are reached: the listener of the load balancers.
      *
-     * @param port on those workers
-     * @param inside the port on which each instance serves
-     * @param healthPath what a healthy instance answers with a 2xx or 3xx; empty if it is enough that it takes
-     *     connections. Only for HTTP
-     * @param tlsPort where the same is served by TLS, once there is a domain with a certificate
-     * @param onlyTls whether {@code port} then sends everybody on to {@code tlsPort}. Only for HTTP
-     * @param drainSeconds how long connections of a leaving instance or load balancer may take to end
+     * @param port The port that the load balancers listen on. Only a cluster that serves a VPN route needs none.
+     * @param instancePort The port that each instance listens on; 0 for the load balancers' port.
+     * @param protocol Whether each request (http) or each connection (tcp) is balanced.
+     * @param healthPath The HTTP path of health checks, such as /health; empty to only connect.
+     * @param tlsPort The port that serves TLS once the cluster has a domain with a certificate.
+     * @param onlyTls Whether plain HTTP is redirected to the TLS port.
+     * @param drainSeconds How long requests may take to finish before an instance or a load balancer stops.
      * @param clients what load balancers on workers accept from clients
      * @param backend how load balancers on workers check the instances and connect to them
-     * @param floatingAddress an IPv4 address that one of those workers holds; empty for none
+     * @param floatingAddress A free IPv4 address in the workers' subnet that one load balancer holds, and that another
+     *     takes over when it fails; empty for none.
      */
+    @Copyable
     public record ListenerSpec(
-            OptionalInt port,
-            OptionalInt inside,
+            @Setting(byDefault = "0", min = 0, max = 65535, label = "PORT")
+            int port,
+
+            @Setting(byDefault = "0", min = 0, max = 65535, label = "PORT")
+            int instancePort,
+
+            @Setting(byDefault = "\"http\"", label = "http|tcp")
             Protocol protocol,
-            String healthPath,
+
+            @Setting(byDefault = "\"\"", label = "PATH") String healthPath,
+
+            @Setting(byDefault = "443", min = 1, max = 65535, label = "PORT")
             int tlsPort,
-            boolean onlyTls,
+
+            @Setting(byDefault = "false") boolean onlyTls,
+
+            @Setting(byDefault = "60", min = 0, max = 3600, option = "--drain", label = "SECONDS")
             int drainSeconds,
-            ClientPolicy clients,
-            BackendPolicy backend,
-            String floatingAddress) {
+
+            @JsonUnwrapped ClientPolicy clients,
+            @JsonUnwrapped BackendPolicy backend,
+            @Setting(byDefault = "\"\"", label = "IP") String floatingAddress)
+            implements ElasticSpecListenerSpecBuilder.With {
 
         /** The default HTTPS port. */
         public static final int TLS = 443;
@@ -217,8 +235,9 @@ public record ElasticSpec(
         }
 
         public ListenerSpec {
-            port.ifPresent(number -> FieldChecks.port("port", number));
-            inside.ifPresent(number -> FieldChecks.port("instancePort", number));
+            FieldChecks.range("port", port, 0, 65535);
+            FieldChecks.range("instancePort", instancePort, 0, 65535);
+            instancePort = instancePort == 0 ? port : instancePort;
             FieldChecks.that(
                     healthPath.isEmpty() || healthPath.matches("/[!-~&&[^\"'\\\\#]]{0,254}"),
                     "healthPath",
@@ -230,9 +249,7 @@ public record ElasticSpec(
                     "cannot be set with protocol tcp.");
             FieldChecks.port("tlsPort", tlsPort);
             FieldChecks.require(
-                    !port.equals(OptionalInt.of(tlsPort)),
-                    "tlsPort",
-                    "cannot be " + tlsPort + ", which is the cluster's plain port.");
+                    port != tlsPort, "tlsPort", "cannot be " + tlsPort + ", which is the cluster's plain port.");
             FieldChecks.require(!onlyTls || protocol == Protocol.HTTP, "onlyTls", "cannot be used with protocol tcp.");
             FieldChecks.range("drainSeconds", drainSeconds, 0, 3600);
             backend.checkFits(protocol == Protocol.HTTP, healthPath);
@@ -243,92 +260,24 @@ public record ElasticSpec(
                     floatingAddress);
         }
 
-        /** Returns a copy with another backend policy. */
-        public ListenerSpec withBackend(BackendPolicy other) {
-            return new ListenerSpec(
-                    port,
-                    inside,
-                    protocol,
-                    healthPath,
-                    tlsPort,
-                    onlyTls,
-                    drainSeconds,
-                    clients,
-                    other,
-                    floatingAddress);
+        /** Returns how long the connections of a leaving instance or load balancer may take to end. */
+        public Duration drainTimeout() {
+            return Duration.ofSeconds(drainSeconds);
         }
 
         /** Returns the ports that a cluster with this listener shares. */
         public SharedPorts sharedPorts(boolean hasDomains) {
             boolean tls = hasDomains && tlsPort() == SharedPorts.TLS;
-            boolean onHttpPort = port().orElse(0) == SharedPorts.HTTP;
+            boolean onHttpPort = port == SharedPorts.HTTP;
             return new SharedPorts(onHttpPort ? protocol() == Protocol.HTTP : tls, tls);
         }
 
         /** Returns the remaining ports of a listener, which nobody else can use. */
         public List<Integer> exclusivePorts(SharedPorts shared, boolean hasDomains) {
-            return Stream.of(port().orElseThrow(), tlsPort())
+            return Stream.of(port, tlsPort)
                     .limit(hasDomains ? 2 : 1)
                     .filter(number -> !shared.numbers().contains(number))
                     .toList();
-        }
-    }
-
-    /**
-     * How instances come by another image, flavor, command or environment.
-     *
-     * @param surge how many there may be beside those wanted meanwhile
-     * @param readySeconds how long a new one must have answered before an old one goes
-     * @param canary how many are new at first, while the others wait to be replaced; 0 for all
-     * @param unavailable how many fewer than wanted may serve during a rolling update
-     * @param rebalance whether healthy instances are replaced to restore an even spread
-     */
-    public record Rollout(Mode mode, int surge, int readySeconds, int canary, int unavailable, boolean rebalance) {
-
-        /** Creates settings that keep full capacity and rebalance. */
-        public Rollout(Mode mode, int surge, int readySeconds, int canary) {
-            this(mode, surge, readySeconds, canary, 0, true);
-        }
-
-        /** When existing instances are replaced. */
-        public enum Mode {
-            /** Never: only newly created instances use the new template. */
-            LAZY,
-            /** Immediately, one after another. */
-            ROLLING
-        }
-
-        /** Returns a copy without a canary phase. */
-        public Rollout withoutCanary() {
-            return new Rollout(mode, surge, readySeconds, 0, unavailable, rebalance);
-        }
-
-        /** Returns a copy that replaces no instance for being outdated. */
-        public Rollout paused() {
-            return new Rollout(Mode.LAZY, surge, readySeconds, 0, unavailable, rebalance);
-        }
-
-        /** Returns a copy that replaces instances at once. */
-        public Rollout asRolling() {
-            return new Rollout(Mode.ROLLING, surge, readySeconds, canary, unavailable, rebalance);
-        }
-
-        /** A policy that never replaces running instances. */
-        public static final Rollout LAZY = new Rollout(Mode.LAZY, 1, 10, 0);
-
-        public Rollout {
-            FieldChecks.range("rollout.maxSurge", surge, 0, ScalingPolicy.MAX_MEMBERS);
-            FieldChecks.range("rollout.maxUnavailable", unavailable, 0, ScalingPolicy.MAX_MEMBERS);
-            FieldChecks.require(
-                    surge > 0 || unavailable > 0,
-                    "rollout.maxUnavailable",
-                    "must be at least 1 when the maximum surge is 0.");
-            FieldChecks.range("rollout.minReady", readySeconds, 0, 3600);
-            FieldChecks.range("rollout.canary", canary, 0, ScalingPolicy.MAX_MEMBERS);
-            FieldChecks.require(
-                    canary == 0 || mode == Mode.ROLLING,
-                    "rollout.canary",
-                    "must be 0 with mode lazy, which replaces no instances.");
         }
     }
 

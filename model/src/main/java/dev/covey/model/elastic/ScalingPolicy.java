@@ -4,6 +4,7 @@ import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Setting;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -11,25 +12,36 @@ import java.util.Locale;
 /**
  * The autoscaling policy of an elastic cluster.
  *
- * @param least minimum size, 1-100
- * @param most maximum size, 1-100
- * @param growAbove utilization, 0-1, above which to scale out
- * @param shrinkBelow utilization below which to scale in; less than {@code growAbove}
- * @param measure the metric to scale by
- * @param full the metric's value for one fully loaded instance; 1 for {@link Metric#CPU}, which is a fraction
- * @param fixed a fixed size that overrides autoscaling; 0 for none
- * @param periods weekly windows with a higher minimum size
+ * @param minSize The fewest instances.
+ * @param maxSize The most instances; 0 for the same as the minimum.
+ * @param scaleOutThreshold The utilization, from 0.05 to 1, above which instances are added.
+ * @param scaleInThreshold The utilization below which instances are removed.
+ * @param scaleBy The scaling metric: cpu, or the capacity of one instance, such as requests:100 (per second) or
+ *     connections:500.
+ * @param fixedSize A fixed number of instances; 0 to scale with the load.
+ * @param schedules Minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.
  */
 @Copyable
 public record ScalingPolicy(
-        int least,
-        int most,
-        double growAbove,
-        double shrinkBelow,
-        Metric measure,
-        int full,
-        int fixed,
-        List<String> periods)
+        @Setting(byDefault = "1", min = 1, max = MAX_MEMBERS, option = "--min")
+        int minSize,
+
+        @Setting(byDefault = "0", min = 0, max = MAX_MEMBERS, option = "--max")
+        int maxSize,
+
+        @Setting(byDefault = "0.7", option = "--scale-out", label = "SHARE")
+        double scaleOutThreshold,
+
+        @Setting(byDefault = "0.2", option = "--scale-in", label = "SHARE")
+        double scaleInThreshold,
+
+        @Setting(byDefault = "\"cpu\"", label = "MEASURE") String scaleBy,
+
+        @Setting(byDefault = "0", option = Setting.NO_OPTION)
+        int fixedSize,
+
+        @Setting(byDefault = "[]", option = "--schedule", label = "PERIOD", itemsHaveCommas = true)
+        List<String> schedules)
         implements ScalingPolicyBuilder.With {
 
     /** Maximum number of instances in an elastic cluster. */
@@ -63,76 +75,72 @@ public record ScalingPolicy(
     }
 
     public ScalingPolicy {
-        FieldChecks.range("minSize", least, 1, MAX_MEMBERS);
-        FieldChecks.range("maxSize", most, 1, MAX_MEMBERS);
-        FieldChecks.require(least <= most, "maxSize", "cannot be less than the minimum size, " + least + ".");
+        FieldChecks.range("minSize", minSize, 1, MAX_MEMBERS);
+        maxSize = maxSize == 0 ? minSize : maxSize;
+        FieldChecks.range("maxSize", maxSize, 1, MAX_MEMBERS);
+        FieldChecks.require(minSize <= maxSize, "maxSize", "cannot be less than the minimum size, " + minSize + ".");
         FieldChecks.that(
-                growAbove >= 0.05 && growAbove <= 1, "scaleOutThreshold", "a fraction from 0.05 to 1", growAbove);
+                scaleOutThreshold >= 0.05 && scaleOutThreshold <= 1,
+                "scaleOutThreshold",
+                "a fraction from 0.05 to 1",
+                scaleOutThreshold);
         FieldChecks.require(
-                shrinkBelow >= 0 && shrinkBelow < growAbove,
+                scaleInThreshold >= 0 && scaleInThreshold < scaleOutThreshold,
                 "scaleInThreshold",
-                "must be a fraction from 0 to less than the scale-out threshold, " + growAbove + ".");
-        FieldChecks.range("scaleBy", full, 1, MAX_CAPACITY);
+                "must be a fraction from 0 to less than the scale-out threshold, " + scaleOutThreshold + ".");
+        FieldChecks.range("scaleBy", capacityOf(scaleBy), 1, MAX_CAPACITY);
         FieldChecks.that(
-                fixed == 0 || (fixed >= least && fixed <= most),
+                fixedSize == 0 || (fixedSize >= minSize && fixedSize <= maxSize),
                 "fixedSize",
-                "a number from %d to %d, or 0 to scale by load".formatted(least, most),
-                fixed);
-        FieldChecks.maxCount("schedules", periods.size(), MAX_PERIODS);
-        periods = periods.stream()
+                "a number from %d to %d, or 0 to scale by load".formatted(minSize, maxSize),
+                fixedSize);
+        FieldChecks.maxCount("schedules", schedules.size(), MAX_PERIODS);
+        schedules = schedules.stream()
                 .map(text -> ScalingWindow.parse(text).toString())
                 .toList();
-        for (String each : periods) {
+        for (String each : schedules) {
             int then = ScalingWindow.parse(each).least();
             FieldChecks.require(
-                    then <= most, "schedules", "cannot ask for more instances than the maximum size, " + most + ".");
+                    then <= maxSize,
+                    "schedules",
+                    "cannot ask for more instances than the maximum size, " + maxSize + ".");
         }
     }
 
     /** Creates a policy that scales by CPU, without schedules. */
-    public ScalingPolicy(int least, int most, double growAbove, double shrinkBelow) {
-        this(least, most, growAbove, shrinkBelow, Metric.CPU, 1, 0, List.of());
+    public ScalingPolicy(int minSize, int maxSize, double scaleOutThreshold, double scaleInThreshold) {
+        this(minSize, maxSize, scaleOutThreshold, scaleInThreshold, "cpu", 0, List.of());
     }
 
-    /**
-     * Creates a policy from the metric's text form.
-     *
-     * @param scaleBy see {@link #scaleBy}
-     */
-    public static ScalingPolicy of(
-            int least,
-            int most,
-            double growAbove,
-            double shrinkBelow,
-            String scaleBy,
-            int fixed,
-            List<String> periods) {
-        Metric metric = Metric.parse(scaleBy);
-        int full = metric == Metric.CPU ? 1 : Integer.parseInt(scaleBy.substring(scaleBy.indexOf(':') + 1));
-        return new ScalingPolicy(least, most, growAbove, shrinkBelow, metric, full, fixed, periods);
+    /** Returns the metric to scale by. */
+    public Metric metric() {
+        return Metric.parse(scaleBy);
     }
 
-    /** Returns the metric's text form: {@code cpu}, {@code requests:100}, {@code connections:500}. */
-    public String scaleBy() {
-        String word = measure.name().toLowerCase(Locale.ROOT);
-        return measure == Metric.CPU ? word : word + ":" + full;
+    /** Returns the metric's value for one fully loaded instance; 1 for {@link Metric#CPU}, which is a fraction. */
+    public int capacity() {
+        return capacityOf(scaleBy);
+    }
+
+    private static int capacityOf(String scaleBy) {
+        return Metric.parse(scaleBy) == Metric.CPU ? 1 : Integer.parseInt(scaleBy.substring(scaleBy.indexOf(':') + 1));
     }
 
     /** Clamps a size to the minimum and maximum. */
     public int clamp(int size) {
-        return Math.clamp(size, least, most);
+        return Math.clamp(size, minSize, maxSize);
     }
 
     /** Returns a copy with the bounds in effect at an instant, given schedules and a fixed size. */
     public ScalingPolicy at(Instant now) {
-        int floor = periods.stream()
+        int floor = schedules.stream()
                 .map(ScalingWindow::parse)
                 .filter(window -> window.contains(now))
                 .mapToInt(ScalingWindow::least)
-                .reduce(least, Math::max);
-        return with().least(fixed == 0 ? floor : fixed)
-                .most(fixed == 0 ? most : fixed)
-                .periods(List.of())
+                .reduce(minSize, Math::max);
+        return with().minSize(fixedSize == 0 ? floor : fixedSize)
+                .maxSize(fixedSize == 0 ? maxSize : fixedSize)
+                .schedules(List.of())
                 .build();
     }
 }

@@ -1,17 +1,23 @@
 package dev.covey.model.guests;
 
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Setting;
 import java.util.List;
 import java.util.Locale;
 
 /**
  * What a container may do beyond the restricted default.
  *
- * @param capabilities those of {@link #DROPPED_BY_DEFAULT} that it keeps, and {@link #NEW_PRIVILEGES}; accepted in any
- *     case and with or without {@code CAP_}
- * @param maxProcesses the limit on its processes and threads together
+ * @param capabilities Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES
+ *     for sudo.
+ * @param maxProcesses The limit on the processes and threads of a container.
  */
-public record ContainerPrivileges(List<String> capabilities, int maxProcesses) {
+public record ContainerPrivileges(
+        @Setting(byDefault = "[]", option = "--cap-add", label = "CAPABILITY")
+        List<String> capabilities,
+
+        @Setting(byDefault = "2048", min = 1, max = HIGHEST_PROCESS_LIMIT)
+        int maxProcesses) {
     /** Capabilities that container engines may grant by default, but Covey only on request. */
     public static final List<String> DROPPED_BY_DEFAULT = List.of("MKNOD", "NET_RAW");
 

@@ -41,8 +41,8 @@ public record InboundEndpoint(
             return List.of(of(own(worker, inbound), inbound, selfSigned));
         }
         // A certificate that the operator has signed is usually for a CDN, which cannot carry plain TCP.
-        boolean relayed =
-                inbound.settings().selfSigned() || inbound.settings().transport() == ProtocolStack.Transport.TCP;
+        boolean relayed = inbound.settings().tls().selfSigned()
+                || inbound.settings().stack().transport() == ProtocolStack.Transport.TCP;
         return inbound.settings().advertise().stream()
                 .map(text -> AdvertisedAddress.parse(text, inbound.port()))
                 .map(to -> of(

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param publicKey the key that all clients get: Reality's in base64url, the server key of Shadowsocks 2022, or empty
  * @param shortIds up to 64 Reality short ids, each 0-16 hexadecimal digits
  * @param tls present if its security is TLS
- * @param hops one for each of {@link InboundSettings#hops}
+ * @param hops one for each of {@link InboundChain#hops}
  */
 @Copyable
 public record InboundSpec(
@@ -55,7 +55,7 @@ public record InboundSpec(
         if (!settings.route().isEmpty()) {
             FieldChecks.id("route", settings.route());
         }
-        boolean reality = settings.security() == ProtocolStack.Security.REALITY;
+        boolean reality = settings.stack().security() == ProtocolStack.Security.REALITY;
         FieldChecks.text("publicKey", publicKey, reality ? 43 : 0, reality ? 43 : 44);
         shortIds = List.copyOf(shortIds);
         FieldChecks.range("shortIds", shortIds.size(), reality ? 1 : 0, 64);
@@ -82,17 +82,17 @@ public record InboundSpec(
 
     /** The masquerade site with its port. Only Reality has one. */
     public HostPort site() {
-        return HostPort.parse("masquerade", settings.masquerade(), 443);
+        return HostPort.parse("masquerade", settings.site().masquerade(), 443);
     }
 
     /** The loopback port on its worker that serves the masquerade site; 0 if the site is elsewhere. */
     public int sitePort() {
-        return settings.ownSite() ? SharedPorts.RELAY : settings.localPort();
+        return settings.site().ownSite() ? SharedPorts.RELAY : settings.site().localPort();
     }
 
     /** Whether connections to {@link #sitePort} start with a PROXY header. */
     public boolean sendsProxyHeader() {
-        return settings.ownSite() || settings.proxyProtocol();
+        return settings.site().ownSite() || settings.site().proxyProtocol();
     }
 
     /** Returns a copy in the given route; empty for none. */
@@ -120,7 +120,7 @@ public record InboundSpec(
 
     /** Whether the node with this id is its entry or one of its hops. */
     public boolean passes(String worker) {
-        return node().equals(worker) || settings.hops().contains(worker);
+        return node().equals(worker) || settings.chain().hops().contains(worker);
     }
 
     /** The certificate that the inbound presents, if it has one. */
@@ -132,22 +132,26 @@ public record InboundSpec(
     public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
 
         Claim.Owner owner = Claim.Owner.of(self);
-        boolean sharesSites = settings.ownSite()
+        boolean sharesSites = settings.site().ownSite()
                 || (port() == SharedPorts.TLS
                         && others.list(VpnKinds.INBOUND).stream()
                                 .map(Resource::spec)
-                                .anyMatch(other -> other.node().equals(node()) && other.settings.ownSite()));
+                                .anyMatch(other -> other.node().equals(node())
+                                        && other.settings.site().ownSite()));
         List<Claim> claims = new ArrayList<>();
         claims.add(owner.port(node(), port(), sharesSites ? ClaimUse.SITE_INBOUND : ClaimUse.INBOUND));
         if (settings.stack().usesUdpPort()) {
             claims.add(owner.udpPort(node(), port(), ClaimUse.INBOUND));
         }
-        if (settings.ownSite()) {
+        if (settings.site().ownSite()) {
             claims.add(owner.part("the sites behind").port(node(), SharedPorts.HTTP, ClaimUse.SITES));
         }
         hops.forEach(hop -> claims.add(owner.part("a hop of").port(hop.node(), hop.port(), ClaimUse.HOP)));
-        if (settings.security() == ProtocolStack.Security.REALITY && !settings.ownSite()) {
-            HostPort site = settings.localPort() == 0 ? site() : new HostPort("localhost", settings.localPort());
+        if (settings.stack().security() == ProtocolStack.Security.REALITY
+                && !settings.site().ownSite()) {
+            HostPort site = settings.site().localPort() == 0
+                    ? site()
+                    : new HostPort("localhost", settings.site().localPort());
             masqueradeClaims(owner, node(), site, others).forEach(claims::add);
         }
         for (int i = 0; i < hops.size(); i++) {

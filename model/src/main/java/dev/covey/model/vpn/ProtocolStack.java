@@ -1,6 +1,7 @@
 package dev.covey.model.vpn;
 
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Setting;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -9,13 +10,26 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The protocol, transport and security layer with which an app connects to an inbound. The constructor refuses what the
- * VPN core cannot serve, or would serve in the clear.
+ * How an app talks to an inbound: a protocol, its transport and its encryption. The constructor refuses what the VPN
+ * core cannot serve, or would serve in the clear.
  *
- * @param path the HTTP path, or the name of the gRPC service; empty for TCP
- * @param cipher for Shadowsocks, otherwise empty
+ * @param protocol Its protocol. VMess is legacy.
+ * @param transport What carries the protocol; ws is WebSocket.
+ * @param security Its encryption. The default is none for Shadowsocks, reality for VLESS where possible, otherwise tls.
+ * @param path The HTTP path, or the name of the gRPC service. The default is hard to guess.
+ * @param cipher The cipher of Shadowsocks. The default is 2022-blake3-aes-128-gcm; those without 2022 are legacy.
  */
-public record ProtocolStack(Protocol protocol, Transport transport, Security security, String path, String cipher) {
+public record ProtocolStack(
+        @Setting(fixed = true, byDefault = "\"vless\"") Protocol protocol,
+        @Setting(fixed = true, byDefault = "\"tcp\"") Transport transport,
+
+        @Setting(fixed = true, computed = true, byDefault = "\"reality\"")
+        Security security,
+
+        @Setting(computed = true, byDefault = "\"\"") String path,
+
+        @Setting(fixed = true, computed = true, byDefault = "\"\"")
+        String cipher) {
 
     /** The ciphers of Shadowsocks that can tell users apart, the default first. */
     public static final List<String> CIPHERS = List.of(

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 final class ScalingPolicyTest {
 
     private static ScalingPolicy with(String... periods) {
-        return ScalingPolicy.of(2, 10, 0.7, 0.2, "cpu", 0, List.of(periods));
+        return new ScalingPolicy(2, 10, 0.7, 0.2, "cpu", 0, List.of(periods));
     }
 
     private static int least(ScalingPolicy policy, String at) {
-        return policy.at(Instant.parse(at)).least();
+        return policy.at(Instant.parse(at)).minSize();
     }
 
     @Test
@@ -36,10 +36,10 @@ final class ScalingPolicyTest {
 
     @Test
     void aFixedSizeOverridesBoundsAndSchedules() {
-        ScalingPolicy fixed = ScalingPolicy.of(2, 10, 0.7, 0.2, "requests:50", 7, List.of("mon-sun 00:00-00:00 9"));
+        ScalingPolicy fixed = new ScalingPolicy(2, 10, 0.7, 0.2, "requests:50", 7, List.of("mon-sun 00:00-00:00 9"));
         ScalingPolicy now = fixed.at(Instant.EPOCH);
-        assertThat(now.least()).isEqualTo(7);
-        assertThat(now.most()).isEqualTo(7);
+        assertThat(now.minSize()).isEqualTo(7);
+        assertThat(now.maxSize()).isEqualTo(7);
         assertThat(fixed.scaleBy()).isEqualTo("requests:50");
     }
 
@@ -56,7 +56,7 @@ final class ScalingPolicyTest {
             assertThatThrownBy(() -> with(bad)).as(bad).hasMessageContaining("schedules");
         }
         for (String bad : List.of("", "requests", "requests:0", "cpu:1", "connections:-1")) {
-            assertThatThrownBy(() -> ScalingPolicy.of(1, 2, 0.7, 0.2, bad, 0, List.of()))
+            assertThatThrownBy(() -> new ScalingPolicy(1, 2, 0.7, 0.2, bad, 0, List.of()))
                     .as(bad)
                     .hasMessageContaining("scaleBy");
         }

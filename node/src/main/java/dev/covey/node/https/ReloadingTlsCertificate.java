@@ -64,12 +64,12 @@ public final class ReloadingTlsCertificate {
         try {
             shown.swap(CertificateFiles.load(certificate, key));
             loaded = true;
-            LOG.info("The certificate {} is shown to clients from now on.", certificate);
+            LOG.info("The certificate {} is presented to clients from now on.", certificate);
         } catch (ProblemException e) {
             // Often only one of the two files has been written yet; the next change triggers a
             // retry.
             LOG.error(
-                    "{} {} is shown meanwhile.",
+                    "{} {} is presented meanwhile.",
                     e.getMessage(),
                     loaded ? "The previous certificate" : "The node's own certificate");
         }

@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops this node's master component when the node's role changes. The node becomes a master, or a plain
- * worker, while its agent keeps working. A witness is always a database member and never a master. {@link
- * #onRoleAssigned}, {@link #needsMasterKeys} and the notice that the database has ended may come from any thread. All
- * other methods are for one thread.
+ * worker, while its agent keeps working. A witness is always a database member and never a master.
+ * {@link #onRoleAssigned}, {@link #needsMasterKeys} and the notice that the database has ended may come from any
+ * thread. All other methods are for one thread.
  */
 final class NodeRoleManager implements NodeRoles, AutoCloseable {
 

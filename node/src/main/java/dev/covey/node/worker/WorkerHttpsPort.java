@@ -35,10 +35,10 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
- * The HTTPS ports of a node that is not a master, with the masters' server and limits. It serves the {@link
- * WorkerRoutes} to clients on this machine. It serves other clients only if a subscription URL can point to this node.
- * That is the case if the node has been a master, or if a published URL has the node's address. Start and close it from
- * one thread.
+ * The HTTPS ports of a node that is not a master, with the masters' server and limits. It serves the
+ * {@link WorkerRoutes} to clients on this machine. It serves other clients only if a subscription URL can point to this
+ * node. That is the case if the node has been a master, or if a published URL has the node's address. Start and close
+ * it from one thread.
  */
 public final class WorkerHttpsPort implements AutoCloseable {
 

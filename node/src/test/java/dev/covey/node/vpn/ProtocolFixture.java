@@ -133,7 +133,7 @@ final class ProtocolFixture implements AutoCloseable {
                 .setId(id)
                 .setPort(port)
                 .setStack(EndpointItems.item(settings.stack()))
-                .addAllServerNames(settings.serverNames())
+                .addAllServerNames(settings.tls().serverNames())
                 .setMasqueradeHost("localhost")
                 .setMasqueradePort(sitePort)
                 .addAllShortIds(spec.shortIds())

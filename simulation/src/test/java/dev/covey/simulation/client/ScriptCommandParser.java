@@ -1,9 +1,8 @@
 package dev.covey.simulation.client;
 
 import dev.covey.master.cluster.exposure.ExposureChange;
-import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.DeleteNode;
-import dev.covey.master.cluster.membership.NodeInput;
+import dev.covey.master.cluster.membership.NodeMapping;
 import dev.covey.master.cluster.membership.masters.AddMaster;
 import dev.covey.master.cluster.membership.masters.RemoveMaster;
 import dev.covey.master.cluster.operations.CancelOperation;
@@ -12,7 +11,6 @@ import dev.covey.master.cluster.settings.ChangeCluster;
 import dev.covey.master.elastic.clusters.ChangeElasticCluster;
 import dev.covey.master.elastic.clusters.CreateElasticCluster;
 import dev.covey.master.elastic.clusters.SecretRollouts;
-import dev.covey.master.elastic.settings.ElasticSecrets;
 import dev.covey.master.guests.instances.AcceptFailover;
 import dev.covey.master.guests.instances.DeleteInstance;
 import dev.covey.master.guests.instances.InstanceKind;
@@ -32,8 +30,8 @@ import dev.covey.master.vpn.routes.RouteKind;
 import dev.covey.master.vpn.users.UserKind;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.FailoverSettings;
-import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
@@ -66,7 +64,6 @@ public final class ScriptCommandParser {
     private static final ResourceKind<?, ?> USERS = UserKind.declare(SEALS);
     private static final ResourceKind<?, ?> INBOUNDS = InboundKind.withoutProbe(SEALS);
     private static final ResourceKind<?, ?> SECRETS = new SecretKind(SEALS, List.of(new SecretRollouts())).declare();
-    private static final ElasticSecrets NO_SECRETS = new ElasticSecrets(Map.of(), Optional.empty());
 
     private final IdGenerator ids;
     private final SimulatedJoins joins;
@@ -147,23 +144,15 @@ public final class ScriptCommandParser {
     }
 
     private static Command availability(String node, NodeSpec.Availability availability) {
-        return new ChangeNode(node, NodeInput.of(availability), AllProducts.DEFAULT.workloads(new ClusterMetrics()));
+        return new NodeMapping(AllProducts.DEFAULT.workloads(new ClusterMetrics())).setAvailability(node, availability);
     }
 
     private static Command readdress(String node, String host) {
-        return new ChangeNode(
-                node,
-                new NodeInput(
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(List.of(new NodeLink(0, host, 0))),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        LabelPatch.UNCHANGED),
-                AllProducts.DEFAULT.workloads(new ClusterMetrics()));
+        ObjectNode patch = Json.object();
+        patch.putArray("links").addObject().put("number", 0).put("address", host);
+        return new NodeMapping(AllProducts.DEFAULT.workloads(new ClusterMetrics()))
+                .rules()
+                .change(CoreKinds.NODE, node, patch);
     }
 
     /** As many instances as it says behind a port; it is found by its name, which is its id. */
@@ -176,10 +165,8 @@ public final class ScriptCommandParser {
                 .put("minSize", size)
                 .put("maxSize", size);
         String name = line.at(2);
-        ElasticSecrets secrets = line.after("secret")
-                .map(secret -> new ElasticSecrets(Map.of(), Optional.empty(), Map.of("KEY", Optional.of(secret))))
-                .orElse(NO_SECRETS);
-        return new CreateElasticCluster(name, ids.id(), name, LabelPatch.UNCHANGED, form, secrets, SEALS);
+        line.after("secret").ifPresent(secret -> form.putObject("secrets").put("KEY", secret));
+        return new CreateElasticCluster(name, ids.id(), name, LabelPatch.UNCHANGED, form, SEALS);
     }
 
     private static Command instance(ScriptLine line) {
@@ -195,14 +182,7 @@ public final class ScriptCommandParser {
         ObjectNode form = Json.object().put("image", line.after("image").orElseThrow());
         form.putObject("rollout").put("mode", "rolling");
         return new ChangeElasticCluster(
-                line.at(2),
-                OptionalLong.empty(),
-                ids.id(),
-                Optional.empty(),
-                form,
-                NO_SECRETS,
-                LabelPatch.UNCHANGED,
-                SEALS);
+                line.at(2), OptionalLong.empty(), ids.id(), Optional.empty(), form, LabelPatch.UNCHANGED, SEALS);
     }
 
     /** {@code cluster set NAME [lease TIME] [shutdown POLICY]}. */

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the replica to mounts on a Unix socket that only the node's user can reach. The client is {@code
- * go/fs/client.go}.
+ * Serves the replica to mounts on a Unix socket that only the node's user can reach. The client is
+ * {@code go/fs/client.go}.
  *
  * <p>A frame is a 32-bit length and that many bytes. A request is one JSON frame. A reply is one JSON frame and one
  * frame of file content. Until the reply is ready, the server sends an empty frame every second, so that the client can

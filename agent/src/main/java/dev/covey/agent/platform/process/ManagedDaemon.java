@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 /**
  * Starts, finds and stops the processes of one long-running program.
  *
- * <p>The program outlives the agent. If the agent is root, the program runs as its own user with {@code
- * CAP_NET_BIND_SERVICE} only, unless it names other capabilities. The program sees the system's programs, {@code /etc}
- * and its directory at their usual paths, and can write only to {@link #runDirectory}.
+ * <p>The program outlives the agent. If the agent is root, the program runs as its own user with
+ * {@code CAP_NET_BIND_SERVICE} only, unless it names other capabilities. The program sees the system's programs,
+ * {@code /etc} and its directory at their usual paths, and can write only to {@link #runDirectory}.
  *
  * <p>A process is recognised by its working directory, so there is no pid file that could be stale or copied. Methods
  * block and are thread-safe.

@@ -18,8 +18,8 @@ import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Waits until the workloads that a drain moves have left the node. Pinned instances and containers of the class {@code
- * keep} stay on the node.
+ * Waits until the workloads that a drain moves have left the node. Pinned instances and containers of the class
+ * {@code keep} stay on the node.
  */
 public final class DrainWaiter implements WriteHook {
     private static final String NODES = "nodes";

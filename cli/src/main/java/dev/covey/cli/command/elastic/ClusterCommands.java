@@ -105,12 +105,11 @@ public final class ClusterCommands {
                             description = "Command to run in each instance. Defaults to the image's" + " command.")
                     @Nullable
                     List<String> command) {
-        Api.CreateClusterRequest body = Api.CreateClusterRequest.of(elastic.body())
+        Api.CreateClusterRequest body = Api.CreateClusterRequest.of(elastic.body(options))
                 .name(name)
                 .image(image)
                 .cloud(cloud)
-                .command(command)
-                .rollout(Api.CreateClusterRequest.Rollout.of(elastic.rollout(null, null)));
+                .command(command);
         follow.await(options, options.client().post(ApiClient.CLUSTERS, body), clock);
     }
 
@@ -140,13 +139,17 @@ public final class ClusterCommands {
                                     + " command without this option.")
                     @Nullable
                     Integer canary) {
-        Api.UpdateClusterRequest body = elastic.body()
-                .image(image)
-                .rolloutOverride(Api.UpdateClusterRequest.RolloutOverride.of(
-                        elastic.rollout(lazy ? "lazy" : "rolling", canary)));
-        if (elastic.defaultMode != null) {
-            body.editRollout().mode(elastic.defaultMode);
+        Api.UpdateClusterRequest body = elastic.body(options).image(image);
+        // The pace holds for this roll-out only. --rollout-mode is about later updates.
+        Api.UpdateClusterRequest.Rollout given = body.rollout();
+        body.object().remove(Api.UpdateClusterRequest.ROLLOUT);
+        if (given.hasMode()) {
+            body.editRollout().mode(given.mode());
         }
+        if (given.exists()) {
+            body.editRolloutOverride().setAll(given);
+        }
+        body.editRolloutOverride().mode(lazy ? "lazy" : "rolling").canary(canary);
         ApiClient client = options.client();
         ApiReply answer = client.patch(client.cluster(cluster), body);
         if (Api.Operation.of(answer).hasAttempt()) {
@@ -223,7 +226,7 @@ public final class ClusterCommands {
                             defaultValue = "60",
                             description = "Length of the simulation (default: ${DEFAULT-VALUE}).")
                     int minutes) {
-        Api.SimulateScalingRequest body = Api.SimulateScalingRequest.of(elastic.body())
+        Api.SimulateScalingRequest body = Api.SimulateScalingRequest.of(elastic.body(options))
                 .minutes(minutes)
                 .load(load.stream().map(ClusterCommands::demand).toList());
         ApiClient client = options.client();
@@ -348,7 +351,7 @@ public final class ClusterCommands {
                                     "Ranges in which operators may choose floating addresses and networks; '' for none.")
                     @Nullable
                     List<String> operatorAddresses) {
-        Api.UpdateClusterRequest body = elastic.body()
+        Api.UpdateClusterRequest body = elastic.body(options)
                 .name(name)
                 .profileTitle(profileTitle)
                 .supportUrl(supportUrl)
@@ -357,10 +360,7 @@ public final class ClusterCommands {
                 .operatorAddresses(ApiRequests.withoutEmpty(operatorAddresses));
         exposure.addTo(body);
         failover.addTo(body);
-        Api.UpdateClusterRequest.Rollout rollout = elastic.rollout(null, null);
-        if (!rollout.object().isEmpty()) {
-            body.rollout(rollout);
-        }
+
         ApiClient client = options.client();
         String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
         ApiReply answer = client.patch(path, body);

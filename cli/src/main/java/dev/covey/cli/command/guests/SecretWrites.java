@@ -107,7 +107,7 @@ public final class SecretWrites {
     }
 
     /** Reports what restarts with the new value. */
-    @Command(name = "rotate", description = "Gives a secret a random value, and restarts its users.")
+    @Command(name = "rotate", description = "Gives a secret a random value, and restarts what uses it.")
     public static final class Rotate implements WriteHook {
 
         @Override

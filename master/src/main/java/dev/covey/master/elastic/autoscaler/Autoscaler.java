@@ -46,8 +46,8 @@ public record Autoscaler(ScalingPolicy scale) {
 
     /** Returns the target utilization, between the two thresholds. */
     double targetUtilization() {
-        double low = Math.max(scale.shrinkBelow(), scale.growAbove() / 2);
-        return (scale.growAbove() + low) / 2;
+        double low = Math.max(scale.scaleInThreshold(), scale.scaleOutThreshold() / 2);
+        return (scale.scaleOutThreshold() + low) / 2;
     }
 
     /**
@@ -60,7 +60,8 @@ public record Autoscaler(ScalingPolicy scale) {
     public Decision decide(int size, List<LoadSample> history, Duration sinceShrunk) {
         int within = scale.clamp(size);
         if (within != size) {
-            return new Decision(within, "Its size must be between %d and %d.".formatted(scale.least(), scale.most()));
+            return new Decision(
+                    within, "Its size must be between %d and %d.".formatted(scale.minSize(), scale.maxSize()));
         }
         List<LoadSample> recent = recent(history);
         double heard = recent.stream().mapToInt(LoadSample::heard).sum();
@@ -69,7 +70,9 @@ public record Autoscaler(ScalingPolicy scale) {
             return new Decision(size, "There are not enough load metrics yet.");
         }
         double share = recent.stream().mapToDouble(LoadSample::work).sum() / heard;
-        return share > scale.growAbove() ? scaleOut(size, share, recent) : scaleIn(size, share, history, sinceShrunk);
+        return share > scale.scaleOutThreshold()
+                ? scaleOut(size, share, recent)
+                : scaleIn(size, share, history, sinceShrunk);
     }
 
     /** Returns the last 30 seconds of samples, or only the latest during a spike. */
@@ -89,12 +92,15 @@ public record Autoscaler(ScalingPolicy scale) {
         double work = recent.stream().mapToDouble(LoadSample::work).average().orElse(0);
         int most = size + Math.max(AT_LEAST_MORE, size);
         int wanted = scale.clamp(Math.clamp(needed(work), size, most));
-        String busy = "Its instances are %s busy, more than %s".formatted(percent(share), percent(scale.growAbove()));
+        String busy =
+                "Its instances are %s busy, more than %s".formatted(percent(share), percent(scale.scaleOutThreshold()));
         return wanted > size
                 ? new Decision(wanted, busy + ".")
                 : new Decision(
                         size,
-                        size == scale.most() ? busy + "; it is at its maximum size." : busy + "; more are starting.");
+                        size == scale.maxSize()
+                                ? busy + "; it is at its maximum size."
+                                : busy + "; more are starting.");
     }
 
     private Decision scaleIn(int size, double share, List<LoadSample> history, Duration sinceShrunk) {
@@ -105,7 +111,7 @@ public record Autoscaler(ScalingPolicy scale) {
                 scale.clamp(history.stream().mapToInt(this::neededThen).max().orElse(size));
         double work = history.getLast().work() + history.getLast().silent() * targetUtilization();
         boolean spare = size > FEW && work / (size - 1) < targetUtilization() * CLEARLY;
-        if (needed >= size || !(share < scale.shrinkBelow() || spare)) {
+        if (needed >= size || !(share < scale.scaleInThreshold() || spare)) {
             return new Decision(size, "Its instances are %s busy.".formatted(percent(share)));
         }
         if (history.getFirst().ago().compareTo(WINDOW.minus(RECENT)) < 0

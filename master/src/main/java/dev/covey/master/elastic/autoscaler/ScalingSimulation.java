@@ -66,7 +66,7 @@ public record ScalingSimulation(ScalingPolicy scale) {
                         .reduce((_, later) -> later)
                         .map(Demand::work)
                         .orElse(0.0)
-                / scale.full();
+                / scale.capacity();
     }
 
     /** Advances the history by one step, capping CPU load at the available capacity. */
@@ -78,7 +78,7 @@ public record ScalingSimulation(ScalingPolicy scale) {
                 later.add(new LoadSample(ago, load.work(), load.heard(), load.silent()));
             }
         }
-        double done = scale.measure() == ScalingPolicy.Metric.CPU ? Math.min(work, ready) : work;
+        double done = scale.metric() == ScalingPolicy.Metric.CPU ? Math.min(work, ready) : work;
         later.add(new LoadSample(Duration.ZERO, done, ready, 0));
         return later;
     }

@@ -61,7 +61,7 @@ public record BalancerDrainer(Resources resources, Instant time) {
         if (current.isEmpty()) {
             return replaced ? enter(Phase.WITHDRAWN) : current;
         }
-        int timeout = balancer.spec().listener().drainSeconds();
+        long timeout = balancer.spec().listener().drainTimeout().toSeconds();
         Instant since = current.get().since();
         return switch (current.get().phase()) {
             case WITHDRAWN -> {
@@ -88,7 +88,7 @@ public record BalancerDrainer(Resources resources, Instant time) {
     /** Whether DNS may still direct clients to the load balancer. */
     private boolean expectsClients(Resource<LoadBalancerSpec, NoStatus> balancer) {
         int handover = balancer.spec().listener().floatingAddress().isEmpty() ? 0 : HANDOVER_SECONDS;
-        int seconds = Math.clamp(balancer.spec().listener().drainSeconds(), handover, DNS_TTL_SECONDS);
+        int seconds = Math.clamp(balancer.spec().listener().drainTimeout().toSeconds(), handover, DNS_TTL_SECONDS);
         return balancer.spec()
                 .drain()
                 .map(drain -> drain.phase() == Phase.WITHDRAWN && !hasPassed(drain.since(), seconds))
@@ -163,7 +163,7 @@ public record BalancerDrainer(Resources resources, Instant time) {
         return ObservedBalancer.of(resources.view(), balancer.id());
     }
 
-    private boolean hasPassed(Instant since, int seconds) {
+    private boolean hasPassed(Instant since, long seconds) {
         return !time.isBefore(since.plusSeconds(seconds));
     }
 

@@ -37,7 +37,7 @@ public record BalancerPorts() implements FirewallSource, PublicPorts {
                 .map(spec -> new FilteredBalancer(
                         spec.node(),
                         spec.cluster(),
-                        spec.listener().inside().orElse(0),
+                        spec.listener().instancePort(),
                         List.copyOf(spec.ports()),
                         spec.members().stream()
                                 .map(member -> member.at().port())

@@ -65,7 +65,7 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
         BalancerItem.Builder item = BalancerItem.newBuilder()
                 .setId(balancer.id())
                 .setGeneration(balancer.meta().generation())
-                .setPort(spec.listener().port().orElseThrow())
+                .setPort(spec.listener().port())
                 .setHttp(spec.listener().protocol() == Protocol.HTTP)
                 .setHealthPath(spec.listener().healthPath())
                 .setResponseTimeoutSeconds(clients.responseTimeoutSeconds())

@@ -51,7 +51,7 @@ public record LoadBalancerView(
                 spec.cluster(),
                 spec.node(),
                 context.name(CoreKinds.NODE, spec.node()),
-                spec.listener().port().orElseThrow(),
+                spec.listener().port(),
                 spec.listener().protocol(),
                 spec.drain().isEmpty()
                         && observed.filter(each -> each.state() == ReportedState.ACTIVE)

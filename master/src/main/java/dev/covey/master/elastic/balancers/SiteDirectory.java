@@ -66,17 +66,18 @@ public record SiteDirectory(Resources resources) {
     private Stream<InboundSpec> inbounds() {
         return resources.list(VpnKinds.INBOUND).stream()
                 .map(Resource::spec)
-                .filter(inbound -> inbound.settings().ownSite());
+                .filter(inbound -> inbound.settings().site().ownSite());
     }
 
     /** Refuses to remove the last domain that serves an inbound's masquerade. */
     public void checkRemoval(List<Resource<DomainSpec, NoStatus>> removed) {
         Set<String> ids = removed.stream().map(Resource::id).collect(Collectors.toSet());
         for (var inbound : resources.list(VpnKinds.INBOUND)) {
-            String host =
-                    inbound.spec().settings().ownSite() ? inbound.spec().site().host() : "";
+            String host = inbound.spec().settings().site().ownSite()
+                    ? inbound.spec().site().host()
+                    : "";
             List<String> serving = resources.list(ElasticKinds.DOMAIN).stream()
-                    .filter(domain -> inbound.spec().settings().ownSite()
+                    .filter(domain -> inbound.spec().settings().site().ownSite()
                             && SiteAddress.parse(domain.name()).covers(host))
                     .map(Resource::id)
                     .toList();

@@ -3,8 +3,7 @@ package dev.covey.master.elastic.clusters;
 import dev.covey.master.elastic.balancers.FloatingAddresses;
 import dev.covey.master.elastic.control.RollbackNotice;
 import dev.covey.master.elastic.domains.SiteRules;
-import dev.covey.master.elastic.settings.ElasticClusterInput;
-import dev.covey.master.elastic.settings.ElasticSecrets;
+import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.secrets.SecretBindings;
@@ -25,7 +24,7 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticSpec;
-import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
@@ -39,8 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param cluster id
  * @param revision the expected revision, if any
  * @param operation id that the operation will have
- * @param fields of {@link ElasticClusterInput}, and the settings for this roll-out only
- * @param secrets environment and user data
+ * @param fields a merge patch of the {@link ElasticSettings}, and the settings for this roll-out only
  */
 public record ChangeElasticCluster(
         String cluster,
@@ -48,7 +46,7 @@ public record ChangeElasticCluster(
         String operation,
         Optional<String> name,
         ObjectNode fields,
-        ElasticSecrets secrets,
+
         LabelPatch labels,
         StoreSealer seals)
         implements Command {
@@ -70,16 +68,14 @@ public record ChangeElasticCluster(
         ElasticSpec was = ElasticSpec.of(old.spec()).orElseThrow();
         // Also a new value of one of its secrets comes through here.
         was.vpn().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
-        ElasticSpec asked = ElasticClusterInput.of(was)
-                .merged(fields.deepCopy().without(RolloutOverride.FIELD))
+        ElasticSpec asked = ElasticSettings.of(was)
+                .patched(fields, context.resources())
                 .spec(
+                        Optional.of(was),
+                        Optional.of(template(context, was)),
                         context.resources(),
-                        secrets.after(
-                                context.resources(),
-                                Optional.of(template(context, was)),
-                                old.key().specRow(),
-                                seals),
-                        Optional.of(was));
+                        old.key().specRow(),
+                        seals);
         FieldChecks.require(
                 cloud(asked).equals(cloud(was)), "cloud", "cannot be changed. Create another cluster instead.");
         Optional<ElasticState> state = ElasticState.of(context.resources().view(), cluster);
@@ -94,17 +90,17 @@ public record ChangeElasticCluster(
                 : asked.withVersion(Math.max(was.version(), refused) + 1);
         boolean unfinished = RolloutOverride.isUnfinished(
                 context.resources(), cluster, numbered, state.orElseGet(() -> ElasticState.first(0)));
-        if (once && !unfinished && refused > was.version() && fields.size() == 1 && secrets.isEmpty()) {
+        if (once && !unfinished && refused > was.version() && fields.size() == 1) {
             refuseAfterRollback(state.orElseThrow(), context);
         }
-        ElasticSpec spec = numbered.overridingRollout(
-                RolloutOverride.after(was, numbered, fields).filter(_ -> unfinished));
+        ElasticSpec spec = numbered.overridingRollout(RolloutOverride.after(was, numbered, fields, context.resources())
+                .filter(_ -> unfinished));
         new SiteRules(context.resources()).check(cluster, spec, false);
         new FloatingAddresses(context.resources())
                 .requireOwnRouterId(cluster, spec.listener().floatingAddress());
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
-        boolean replaced = spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING
-                && (was.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY
+        boolean replaced = spec.rollout().mode() == RolloutPolicy.Mode.ROLLING
+                && (was.rollout().mode() == RolloutPolicy.Mode.LAZY
                         || was.rollout().canary() != spec.rollout().canary()
                         || changesPace(was, spec, state));
         boolean renewed = unfinished && (replaced || once || spec.version() != was.version());
@@ -123,15 +119,6 @@ public record ChangeElasticCluster(
                 "name %s, version %d".formatted(next.name(), spec.version()));
     }
 
-    /**
-     * Returns the scaling settings that a patch would produce.
-     *
-     * @param fields the patch; only scaling fields have an effect
-     */
-    public static ScalingPolicy previewScale(ElasticSpec was, ObjectNode fields) {
-        return ElasticClusterInput.of(was).merged(fields).scale();
-    }
-
     /** Refuses a roll-out without changes after a roll-back, so that a deploy script does not report success. */
     private static void refuseAfterRollback(ElasticState state, CommandContext context) {
         RollbackNotice.warning(state.refusal(), context.now()).ifPresent(message -> {
@@ -146,8 +133,8 @@ public record ChangeElasticCluster(
                 .filter(proven -> proven.number() == spec.version())
                 .isPresent();
         return !finished
-                && (was.rollout().surge() != spec.rollout().surge()
-                        || was.rollout().unavailable() != spec.rollout().unavailable());
+                && (was.rollout().maxSurge() != spec.rollout().maxSurge()
+                        || was.rollout().maxUnavailable() != spec.rollout().maxUnavailable());
     }
 
     /** A roll-out that is asked for also tries again the values of secrets that were rolled back. */
@@ -158,5 +145,11 @@ public record ChangeElasticCluster(
 
     private static String cloud(ElasticSpec spec) {
         return spec.member().setting().cloud();
+    }
+
+    /** Omits the fields, which may hold secret values. */
+    @Override
+    public String toString() {
+        return "ChangeElasticCluster[" + cluster + "]";
     }
 }

@@ -2,8 +2,7 @@ package dev.covey.master.elastic.clusters;
 
 import dev.covey.master.elastic.balancers.FloatingAddresses;
 import dev.covey.master.elastic.domains.SiteRules;
-import dev.covey.master.elastic.settings.ElasticClusterInput;
-import dev.covey.master.elastic.settings.ElasticSecrets;
+import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -25,17 +24,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param cluster id that it will have
  * @param operation id that the operation will have
- * @param fields of {@link ElasticClusterInput}; what is absent has its default
- * @param secrets environment and user data
+ * @param fields the {@link ElasticSettings} that differ from their defaults
  */
 public record CreateElasticCluster(
-        String cluster,
-        String operation,
-        String name,
-        LabelPatch labels,
-        ObjectNode fields,
-        ElasticSecrets secrets,
-        StoreSealer seals)
+        String cluster, String operation, String name, LabelPatch labels, ObjectNode fields, StoreSealer seals)
         implements Command {
 
     /** The type of the operation. */
@@ -67,12 +59,9 @@ public record CreateElasticCluster(
     @Override
     public CommandPlan plan(CommandContext context) {
         String row = new Key(CoreKinds.CLUSTER, cluster).specRow();
-        ElasticSpec spec = ElasticClusterInput.DEFAULTS
-                .merged(fields)
-                .spec(
-                        context.resources(),
-                        secrets.after(context.resources(), Optional.empty(), row, seals),
-                        Optional.empty());
+        ElasticSpec spec = ElasticSettings.PATCHER
+                .create(fields, context.resources())
+                .spec(Optional.empty(), Optional.empty(), context.resources(), row, seals);
         new SiteRules(context.resources()).check(cluster, spec, false);
         new FloatingAddresses(context.resources())
                 .requireOwnRouterId(cluster, spec.listener().floatingAddress());
@@ -86,5 +75,11 @@ public record CreateElasticCluster(
     /** Returns the command that starts the rollout operation. */
     static StartOperation rolloutOperation(String operation, String name, String cluster, ElasticSpec spec) {
         return new StartOperation(operation, TYPE, name, new Parameters(cluster, spec.version()));
+    }
+
+    /** Omits the fields, which may hold secret values. */
+    @Override
+    public String toString() {
+        return "CreateElasticCluster[" + cluster + "]";
     }
 }

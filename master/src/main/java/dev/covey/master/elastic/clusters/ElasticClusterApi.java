@@ -7,7 +7,7 @@ import dev.covey.master.cluster.membership.join.SshConnectHandler;
 import dev.covey.master.cluster.settings.ClusterEndpoints;
 import dev.covey.master.cluster.settings.ClusterView;
 import dev.covey.master.cluster.settings.FleetEndpoints;
-import dev.covey.master.elastic.settings.ElasticClusterInput;
+import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.instances.InstanceKind;
 import dev.covey.master.guests.secrets.SecretBindings;
@@ -30,6 +30,7 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.vpn.VpnKinds;
@@ -99,7 +100,7 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
 
     private static ClusterView view(Resource<?, ?> resource, ElasticClusterSpec spec, ViewContext context) {
         ElasticState state = ElasticState.of(context.resources().view(), resource.id())
-                .orElseGet(() -> ElasticState.first(spec.definition().scale().least()));
+                .orElseGet(() -> ElasticState.first(spec.definition().scale().minSize()));
         return ClusterView.ofWorkload(
                 resource,
                 spec,
@@ -154,7 +155,7 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
     @MergePatch
     record CreateClusterRequest(
             @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
-            @JsonUnwrapped ElasticClusterInput settings,
+            @JsonUnwrapped ElasticSettings settings,
             @JsonUnwrapped SshConnectHandler.ConnectClusterRequest connect,
             @JsonUnwrapped ClusterLinkHandler.LinkClusterRequest linked) {}
 
@@ -165,7 +166,7 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
      */
     record UpdateClusterRequest(
             @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
-            @JsonUnwrapped ElasticClusterInput settings,
-            Optional<ElasticClusterInput.RolloutInput> rolloutOverride,
+            @JsonUnwrapped ElasticSettings settings,
+            Optional<RolloutPolicy> rolloutOverride,
             @JsonUnwrapped ClusterEndpoints.UpdateOwnClusterRequest own) {}
 }

@@ -5,8 +5,8 @@ import dev.covey.master.elastic.autoscaler.ScalingSimulation;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.elastic.openstack.CloudResourceValidator;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
-import dev.covey.master.elastic.settings.ElasticClusterInput;
-import dev.covey.master.elastic.settings.ElasticSecrets;
+import dev.covey.master.elastic.settings.ElasticSettings;
+import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.PlanView;
@@ -48,8 +48,7 @@ public final class ElasticClusterHandler {
     private static final String OPENSTACK = "openstack";
 
     /** Request fields that are handled separately from the cluster's settings. */
-    private static final List<String> SEPARATE_FIELDS =
-            List.of("name", "environment", "secrets", "userData", "labels", "provider");
+    private static final List<String> SEPARATE_FIELDS = List.of("name", "labels", "provider");
 
     /** Fields that name a resource that must exist in the cloud. */
     private static final List<String> CLOUD_RESOURCE_FIELDS = List.of("image", "flavor", "keypair", "backendNetwork");
@@ -86,12 +85,12 @@ public final class ElasticClusterHandler {
         FieldChecks.name("name", name);
         requireAdminForVpn(call, Optional.empty());
         ObjectNode form = form(json);
-        cloud(body).ifPresent(cloud -> {
+        cloud(body, json.path("cloud").asString("")).ifPresent(cloud -> {
             form.put("cloud", cloud.id());
             check(cloud, form);
         });
         var labels = new LabelPatch(body.labels());
-        var create = new CreateElasticCluster(ids.id(), ids.id(), name, labels, form, secrets(body), seals);
+        var create = new CreateElasticCluster(ids.id(), ids.id(), name, labels, form, seals);
         return executor.accept(call, kinds.requiringTargets(create));
     }
 
@@ -106,13 +105,9 @@ public final class ElasticClusterHandler {
         }
     }
 
-    private static ElasticSecrets secrets(ElasticIdentityRequest body) {
-        return new ElasticSecrets(body.environment(), body.userData(), body.secrets());
-    }
-
     /** Returns the target cloud, or empty for workers. The name is optional if there is only one cloud. */
-    private Optional<Resource<CloudSpec, NoStatus>> cloud(ElasticIdentityRequest body) {
-        Optional<String> name = body.cloud().filter(text -> !text.isEmpty());
+    private Optional<Resource<CloudSpec, NoStatus>> cloud(ElasticIdentityRequest body, String given) {
+        Optional<String> name = Optional.of(given).filter(text -> !text.isEmpty());
         String provider = body.provider().orElse(name.isPresent() ? OPENSTACK : WORKERS);
         FieldChecks.that(
                 provider.equals(OPENSTACK) || (provider.equals(WORKERS) && name.isEmpty()),
@@ -142,7 +137,7 @@ public final class ElasticClusterHandler {
     public ApiResponse change(ApiCall call, String cluster) {
         ObjectNode json = call.request().json();
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
-        ObjectNode form = form(json);
+        ObjectNode form = form(json, RolloutOverride.FIELD);
         Resources resources = executor.reader().local();
         requireAdminForVpn(
                 call,
@@ -153,23 +148,17 @@ public final class ElasticClusterHandler {
                 .map(elastic -> elastic.member().setting().cloud())
                 .ifPresent(cloud -> check(resources.require(ElasticKinds.CLOUD, cloud), form));
         var change = new ChangeElasticCluster(
-                cluster,
-                call.ifMatch(),
-                ids.id(),
-                body.name(),
-                form,
-                secrets(body),
-                new LabelPatch(body.labels()),
-                seals);
+                cluster, call.ifMatch(), ids.id(), body.name(), form, new LabelPatch(body.labels()), seals);
         CommandResult result = executor.execute(call, kinds.requiringTargets(change));
         boolean started =
                 result.subject().filter(s -> s.kind() == CoreKinds.OPERATION).isPresent();
         return executor.respond(started ? 202 : 200, call, result);
     }
 
-    private static ObjectNode form(ObjectNode json) {
-        ObjectNode form = json.deepCopy();
-        form.remove(SEPARATE_FIELDS);
+    /** Returns a request's settings and the named other fields. Refuses a request with an unknown field. */
+    private static ObjectNode form(ObjectNode json, String... others) {
+        ObjectNode form = json.deepCopy().without(SEPARATE_FIELDS);
+        ElasticSettings.PATCHER.rejectUnknownFields(form, List.of(others));
         return form;
     }
 
@@ -191,15 +180,14 @@ public final class ElasticClusterHandler {
         FieldChecks.require(!load.isEmpty(), "load", "must have at least one entry.");
         FieldChecks.maxCount("load", load.size(), MAX_DEMANDS);
         long minutes = body.minutes().orElse(60);
-        ObjectNode form = form(json);
-        form.remove(List.of("load", "minutes"));
-        ScalingPolicy policy =
-                ChangeElasticCluster.previewScale(ElasticSpec.of(cluster.spec()).orElseThrow(), form);
+        ScalingPolicy policy = ElasticSettings.of(ElasticSpec.of(cluster.spec()).orElseThrow())
+                .patched(form(json, "load", "minutes"), executor.reader().local())
+                .scale();
         var changes = new ScalingSimulation(policy)
-                .play(policy.least(), load, Duration.ofMinutes(minutes)).stream()
+                .play(policy.minSize(), load, Duration.ofMinutes(minutes)).stream()
                         .map(each -> new SizeChange(each.at().toSeconds(), each.size(), each.why()))
                         .toList();
-        return ApiResponse.json(new SimulationView(policy.least(), changes));
+        return ApiResponse.json(new SimulationView(policy.minSize(), changes));
     }
 
     private static ScalingSimulation.Demand demand(LoadStepRequest json) {
@@ -225,7 +213,7 @@ public final class ElasticClusterHandler {
                 ? "Its cloud stack is deleted, including its address and DNS name."
                 : elastic.usesWorkerBalancers()
                         ? "Port %d and its domains no longer lead to it on the workers that load-balance it."
-                                .formatted(elastic.listener().port().orElseThrow())
+                                .formatted(elastic.listener().port())
                         : "Users are served by the other workers of its route.";
         return PlanView.deletion(
                 removes,
@@ -250,30 +238,14 @@ public final class ElasticClusterHandler {
             @IntRange(min = 0, max = MAX_MINUTES) Optional<Integer> minute, Optional<Double> work) {}
 
     /**
-     * The request fields that are not merged into the {@link ElasticClusterInput}.
+     * The request fields that are not {@link ElasticSettings}.
      *
      * @param name The cluster's name.
      * @param labels Labels to set; null removes one.
-     * @param environment Variables of each instance; null removes one.
-     * @param secrets Names of secrets by the variable or the absolute file path that holds them in a container; null
-     *     removes one.
-     * @param userData A script that runs first if it begins with #!, else input for cloud-init.
-     * @param cloud Name or id of the cloud to run in. Default: the cluster's own workers.
      * @param provider workers or openstack. Default: openstack if a cloud is named.
      */
     public record ElasticIdentityRequest(
-            Optional<String> name,
-            Map<String, Optional<String>> labels,
-            Map<String, Optional<String>> environment,
-            Map<String, Optional<String>> secrets,
-            Optional<String> userData,
-            Optional<String> cloud,
-            Optional<String> provider) {
-        @Override
-        public String toString() {
-            return "ElasticIdentityRequest[redacted]";
-        }
-    }
+            Optional<String> name, Map<String, Optional<String>> labels, Optional<String> provider) {}
 
     /**
      * The simulated load in a request.
@@ -288,7 +260,7 @@ public final class ElasticClusterHandler {
     /** The load to simulate, and the settings to try. */
     public record SimulateScalingRequest(
             @JsonUnwrapped SimulatedLoadRequest load,
-            @JsonUnwrapped ElasticClusterInput settings) {}
+            @JsonUnwrapped ElasticSettings settings) {}
 
     /**
      * The initial size and the changes in a simulation.

@@ -7,7 +7,7 @@ import dev.covey.master.elastic.balancers.FailedChecks;
 import dev.covey.master.elastic.balancers.FloatingAddresses;
 import dev.covey.master.elastic.balancers.LoadBalancerView;
 import dev.covey.master.elastic.domains.DomainView;
-import dev.covey.master.elastic.settings.ElasticClusterInput;
+import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.HeldStack;
@@ -19,11 +19,11 @@ import dev.covey.master.guests.networks.NetworkDirectory;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.elastic.BackendPolicy;
-import dev.covey.model.elastic.ClientPolicy;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.elastic.RolloutPolicy;
+import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -36,69 +36,42 @@ import java.util.function.Predicate;
 /**
  * The settings and state of an elastic cluster as the API returns them.
  *
- * @param scaleBy Scaling metric: cpu (the default), requests:N a second, or connections:N, where N is the capacity of
- *     one instance.
- * @param fixedSize Fixed number of instances; 0 to scale with load.
- * @param schedules Times with more instances, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.
- * @param tlsPort TLS port, used once there is a domain with a certificate (443).
- * @param onlyTls Whether plain HTTP is redirected to tlsPort.
- * @param vpnRoute The route for the inbounds of an elastic VPN; empty for none.
- * @param masquerade The site that the inbounds masquerade as, HOST or HOST:PORT.
- * @param dnsName A full name, or a label in Covey's or the cloud's DNS zone; empty for its name. Covey keeps the record
- *     of a name in that zone.
+ * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
+ * @param rollout The settings of a roll-out that has none of its own.
+ * @param rolloutOverride The settings of the unfinished roll-out, if it has its own.
+ * @param rebalance Whether instances are moved to keep them spread over zones and workers.
+ * @param dnsName A full name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name. Covey keeps
+ *     the record of a name in that zone.
  * @param publishedName The name that Covey or the cloud points at its load balancers; empty without a DNS zone.
  * @param stack Its Heat stack, if it runs in a cloud.
  * @param internalNames The host names that lead to its healthy instances inside its network; none without a network.
- * @param rebalance Whether instances are moved to keep them spread over zones and workers; true by default.
- * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
  * @param release The latest run of the release command.
- * @param rollout The settings of a roll-out that has none of its own.
- * @param rolloutOverride The settings of the unfinished roll-out, if it has its own.
  * @param size Desired number of instances.
- * @param bastionImage The bastion's image; empty without one.
- * @param floatingAddress The address that one of its load balancers holds; empty for none.
  */
 public record ElasticView(
         Provider provider,
         String cloud,
         String cloudName,
         @JsonUnwrapped LaunchFields launch,
-        int minSize,
-        int maxSize,
-        double scaleOutThreshold,
-        double scaleInThreshold,
-        String scaleBy,
-        int fixedSize,
-        List<String> schedules,
-        int port,
-        int instancePort,
-        ElasticSpec.ListenerSpec.Protocol protocol,
-        String healthPath,
-        int tlsPort,
-        boolean onlyTls,
-        String vpnRoute,
-        String masquerade,
+        int shutdownSeconds,
+        @JsonUnwrapped ScalingPolicy scale,
+        @JsonUnwrapped ElasticSpec.ListenerSpec listener,
+        @JsonUnwrapped LifecyclePolicy lifecycle,
+        @JsonUnwrapped ElasticSettings.BastionSettings bastionSettings,
+        @JsonUnwrapped ElasticSettings.ElasticVpnSettings vpn,
+        RolloutPolicy rollout,
+        Optional<RolloutPolicy> rolloutOverride,
+        boolean rebalance,
         String dnsName,
         String publishedName,
         Optional<StackState> stack,
         List<String> internalNames,
-        int drainSeconds,
-        @JsonUnwrapped ClientPolicy clients,
-        @JsonUnwrapped BackendPolicy backend,
-        String floatingAddress,
         Optional<FloatingAddresses.FloatingAddressState> floating,
-        @JsonUnwrapped LifecyclePolicy lifecycle,
-        int shutdownSeconds,
         Optional<ReleaseRun> release,
-        RolloutSettings rollout,
-        Optional<RolloutSettings> rolloutOverride,
-        boolean rebalance,
         int size,
         int healthy,
         List<ElasticState.Decision> decisions,
         List<MemberState> instances,
-        boolean createBastion,
-        String bastionImage,
         Optional<BastionState> bastion,
         List<DomainState> domains,
         List<BalancerState> balancers)
@@ -107,21 +80,6 @@ public record ElasticView(
     public enum Provider {
         WORKERS,
         OPENSTACK
-    }
-
-    /**
-     * How instances are replaced in an update.
-     *
-     * @param maxUnavailable How many instances may be missing during a rolling update; at least 1 when maxSurge is 0.
-     * @param canary Number of instances to replace before pausing; 0 for all.
-     */
-    public record RolloutSettings(
-            ElasticSpec.Rollout.Mode mode, int maxSurge, int maxUnavailable, int minReady, int canary) {
-
-        static RolloutSettings of(ElasticSpec.Rollout rollout) {
-            return new RolloutSettings(
-                    rollout.mode(), rollout.surge(), rollout.unavailable(), rollout.readySeconds(), rollout.canary());
-        }
     }
 
     /**
@@ -157,7 +115,7 @@ public record ElasticView(
     /**
      * One domain of the cluster.
      *
-     * @param passthrough Whether the application ends TLS.
+     * @param passthrough Whether the application terminates TLS.
      * @param acme Whether an ACME service issues its certificate, which is renewed then.
      * @param serves Whether it has a certificate.
      */
@@ -177,9 +135,7 @@ public record ElasticView(
 
     /** Builds the view of the elastic cluster with this id. */
     public static ElasticView of(String id, ElasticSpec spec, ElasticState state, ViewContext context) {
-        var scaling = spec.scale();
-        var listener = spec.listener();
-        var rollout = spec.rollout();
+        ElasticSettings settings = ElasticSettings.of(spec);
         String cloud = spec.member().setting().cloud();
         ObservedStack stack = ObservedStack.of(context.resources().view(), id).orElse(ObservedStack.NONE);
         return new ElasticView(
@@ -187,22 +143,18 @@ public record ElasticView(
                 cloud,
                 context.name(ElasticKinds.CLOUD, cloud),
                 LaunchFields.of(spec.member(), context),
-                scaling.least(),
-                scaling.most(),
-                scaling.growAbove(),
-                scaling.shrinkBelow(),
-                scaling.scaleBy(),
-                scaling.fixed(),
-                scaling.periods(),
-                spec.vpn().isEmpty() ? listener.port().orElseThrow() : 0,
-                spec.vpn().isEmpty() ? listener.inside().orElseThrow() : 0,
-                listener.protocol(),
-                listener.healthPath(),
-                listener.tlsPort(),
-                listener.onlyTls(),
-                spec.vpn().map(ElasticSpec.Vpn::route).orElse(""),
-                spec.vpn().map(ElasticSpec.Vpn::masquerade).orElse(""),
-                spec.dnsName(),
+                settings.template().shutdownSeconds(),
+                settings.scale(),
+                settings.listener(),
+                settings.lifecycle(),
+                settings.bastion(),
+                settings.vpn(),
+                settings.rollout(),
+                spec.savedRollout()
+                        .filter(_ -> RolloutOverride.isUnfinished(context.resources(), id, spec, state))
+                        .map(_ -> spec.rollout()),
+                settings.rebalance(),
+                settings.dnsName(),
                 spec.usesWorkerBalancers()
                         ? ElasticNames.published(context.resources(), id).orElse("")
                         : stack.domain(),
@@ -210,29 +162,16 @@ public record ElasticView(
                 new NetworkDirectory(
                                 context.resources(), spec.member().setting().network())
                         .names(id),
-                listener.drainSeconds(),
-                listener.clients(),
-                listener.backend(),
-                listener.floatingAddress(),
-                listener.floatingAddress().isEmpty()
+                spec.listener().floatingAddress().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new FloatingAddresses(context.resources()).state(id)),
-                spec.lifecycle(),
-                ElasticClusterInput.shutdownSecondsOf(spec),
                 state.release(),
-                RolloutSettings.of(spec.defaultRollout()),
-                spec.savedRollout()
-                        .filter(_ -> RolloutOverride.isUnfinished(context.resources(), id, spec, state))
-                        .map(_ -> RolloutSettings.of(rollout)),
-                rollout.rebalance(),
                 state.size(),
                 state.healthy(),
                 state.decisions().reversed(),
                 owned(id, false, context).stream()
                         .map(each -> member(each, spec, state, stack, context))
                         .toList(),
-                spec.bastion().isPresent(),
-                spec.bastion().map(ElasticSpec.Bastion::image).orElse(""),
                 spec.bastion().map(_ -> bastionOf(id, stack, context)),
                 domainsOf(id, context),
                 balancersOf(id, spec, stack, context));
@@ -337,7 +276,7 @@ public record ElasticView(
                     cloud,
                     context.name(ElasticKinds.CLOUD, cloud),
                     stack.domain().isEmpty() ? stack.address() : stack.domain(),
-                    spec.listener().port().orElseThrow(),
+                    spec.listener().port(),
                     !stack.address().isEmpty(),
                     stack.why()));
         }

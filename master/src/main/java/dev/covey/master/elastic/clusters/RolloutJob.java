@@ -16,6 +16,7 @@ import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.SecretBinding;
@@ -106,8 +107,8 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
         LifecyclePolicy lifecycle = spec.lifecycle();
         return PROGRESS_TIMEOUT
                 .plus(lifecycle.timeout(true))
-                .plusSeconds(spec.rollout().readySeconds())
-                .plusSeconds(spec.listener().drainSeconds())
+                .plusSeconds(spec.rollout().minReady())
+                .plus(spec.listener().drainTimeout())
                 .plusSeconds(lifecycle.releaseCommand().isEmpty() ? 0 : lifecycle.releaseTimeoutSeconds());
     }
 
@@ -141,7 +142,7 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
         if (state.hasProven(version)) {
             return Optional.of(ElasticStatusBuilder.instancesAre(state.healthy()) + " healthy");
         }
-        boolean lazy = spec.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY;
+        boolean lazy = spec.rollout().mode() == RolloutPolicy.Mode.LAZY;
         return lazy
                         && !ReleasePlanner.blocks(spec, state)
                         && state.proven()

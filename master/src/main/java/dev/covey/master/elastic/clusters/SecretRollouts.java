@@ -1,6 +1,5 @@
 package dev.covey.master.elastic.clusters;
 
-import dev.covey.master.elastic.settings.ElasticSecrets;
 import dev.covey.master.guests.secrets.SecretConsumer;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.LabelPatch;
@@ -12,10 +11,9 @@ import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Starts a roll-out of each elastic cluster that uses a secret whose value has changed. */
 public record SecretRollouts() implements SecretConsumer {
@@ -24,11 +22,11 @@ public record SecretRollouts() implements SecretConsumer {
         String secret = change.key().id();
         TransactionBuilder builder = change.builder().expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER));
         for (var cluster : change.resources().list(CoreKinds.CLUSTER)) {
-            Map<String, Optional<String>> targets = new HashMap<>();
+            ObjectNode targets = Json.object();
             ElasticSpec.of(cluster.spec()).stream()
                     .flatMap(elastic -> elastic.member().setting().secrets().stream())
                     .filter(binding -> binding.secret().equals(secret))
-                    .forEach(binding -> targets.put(binding.target(), Optional.of(secret)));
+                    .forEach(binding -> targets.put(binding.target(), secret));
             if (!targets.isEmpty()) {
                 TransactionBuilder rollout =
                         rollout(cluster.id(), targets, change.context().with(after), seals);
@@ -39,14 +37,13 @@ public record SecretRollouts() implements SecretConsumer {
 
     /** Plans the same update as if a user had named the secret again. */
     private static TransactionBuilder rollout(
-            String cluster, Map<String, Optional<String>> targets, CommandContext context, StoreSealer seals) {
+            String cluster, ObjectNode targets, CommandContext context, StoreSealer seals) {
         return new ChangeElasticCluster(
                         cluster,
                         OptionalLong.empty(),
                         context.ids().id(),
                         Optional.empty(),
-                        Json.object(),
-                        new ElasticSecrets(Map.of(), Optional.empty(), targets),
+                        Json.object().set("secrets", targets),
                         LabelPatch.UNCHANGED,
                         seals)
                 .plan(context)

@@ -24,6 +24,7 @@ import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
@@ -79,7 +80,7 @@ final class ElasticReconciler {
         this.cluster = cluster;
         ElasticSpec stored = ElasticSpec.of(cluster.spec()).orElseThrow();
         this.before = ElasticState.of(resources.view(), cluster.id())
-                .orElseGet(() -> ElasticState.first(stored.scale().least()));
+                .orElseGet(() -> ElasticState.first(stored.scale().minSize()));
         this.spec = RolloutOverride.isUnfinished(resources, cluster.id(), stored, before)
                 ? stored
                 : stored.overridingRollout(Optional.empty());
@@ -195,12 +196,12 @@ final class ElasticReconciler {
     }
 
     private ReplicaPlanner.Steps steps(int size, List<ElasticMember> members, int refused, SpreadState spread) {
-        Duration drain = Duration.ofSeconds(spec.listener().drainSeconds());
+        Duration drain = spec.listener().drainTimeout();
         Predicate<ElasticMember> mustGo = m -> m.version() == refused || spread.isMoving(m.id());
         // An old value may have leaked or stopped working, so a lazy cluster does not keep it either.
         boolean rotated = all.members().stream().anyMatch(m -> SecretBinding.isRotated(m.spec(), spec.member()));
-        ElasticSpec.Rollout wanted = rotated ? spec.rollout().asRolling() : spec.rollout();
-        ElasticSpec.Rollout rollout = ReleasePlanner.blocks(spec, before) ? wanted.paused() : wanted;
+        RolloutPolicy wanted = rotated ? spec.rollout().withMode(RolloutPolicy.Mode.ROLLING) : spec.rollout();
+        RolloutPolicy rollout = ReleasePlanner.blocks(spec, before) ? wanted.paused() : wanted;
         return new ReplicaPlanner(size, spec.version(), rollout, drain, spec.lifecycle(), context.time(), resources)
                 .next(members.stream()
                         .map(m -> mustGo.test(m) ? m.asDisplaced() : m)
@@ -241,10 +242,10 @@ final class ElasticReconciler {
             points.put(
                     member.id(),
                     metricSources(member)
-                            .map(place -> loads.of(place, which, policy.measure()))
+                            .map(place -> loads.of(place, which, policy.metric()))
                             .toList());
         }
-        List<LoadSample> past = LoadHistory.of(members, points, waits, policy.full(), context.time());
+        List<LoadSample> past = LoadHistory.of(members, points, waits, policy.capacity(), context.time());
         history.sample(cluster.id(), before, past, all.balancers(), context.time());
         Autoscaler.Decision decision = new Autoscaler(policy)
                 .decide(before.size(), past, Duration.between(before.lastChange(false), context.time()));
@@ -264,7 +265,7 @@ final class ElasticReconciler {
         if (spec.runsInCloud()) {
             return Stream.of(cluster.id());
         }
-        return spec.scale().measure() == ScalingPolicy.Metric.CPU
+        return spec.scale().metric() == ScalingPolicy.Metric.CPU
                 ? Stream.of(member.status().map(InstanceStatus::node).orElse(""))
                 : all.balancers().stream()
                         .filter(balancer -> BalancerDrainer.isReporting(resources, balancer.spec()))
@@ -328,7 +329,7 @@ final class ElasticReconciler {
             int own = spec.runsInCloud() ? ElasticWorkerSetup.PORT : ports.next(id);
             return new PublishedPort(own, own);
         }
-        int inside = spec.listener().inside().orElseThrow();
+        int inside = spec.listener().instancePort();
         return new PublishedPort(spec.runsInCloud() ? inside : ports.next(id), inside);
     }
 

@@ -7,6 +7,7 @@ import dev.covey.model.PluralForms;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.ClusterStatus.State;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -44,7 +45,7 @@ public record ElasticStatusBuilder(
         return status(
                 State.DEGRADED,
                 "No worker can run a load balancer on port %d: install HAProxy on one where that port is free."
-                                .formatted(spec.listener().port().orElseThrow())
+                                .formatted(spec.listener().port())
                         + " It needs the purpose balancer.");
     }
 
@@ -93,8 +94,8 @@ public record ElasticStatusBuilder(
         if (!members.stream().allMatch(ElasticMember::stays)) {
             return Optional.empty();
         }
-        boolean updating = !isDone() && spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING;
-        String advice = updating && spec.rollout().unavailable() == 0
+        boolean updating = !isDone() && spec.rollout().mode() == RolloutPolicy.Mode.ROLLING;
+        String advice = updating && spec.rollout().maxUnavailable() == 0
                 ? "Add a worker, or replace instances in place with maxSurge 0 and"
                         + " maxUnavailable 1 (--surge 0 --max-unavailable 1)."
                 : "Add a worker or free some room.";

@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /** Plans the load balancers of a single instance: one set for each of its ports that has a domain. */
@@ -46,7 +45,7 @@ public record InstanceSitePlanner(
                 .forEach(builder::delete);
         wanted.forEach((listener, domains) -> new BalancerReplicas(resources, situation, builder)
                 .reconcile(
-                        instance.id() + " " + listener.inside().orElseThrow() + " " + listener.protocol(),
+                        instance.id() + " " + listener.instancePort() + " " + listener.protocol(),
                         instance.name(),
                         all.balancers().stream()
                                 .filter(balancer -> balancer.spec().listener().equals(listener))
@@ -55,7 +54,7 @@ public record InstanceSitePlanner(
                                         instance.id(),
                                         node,
                                         listener,
-                                        member(node, listener.inside().orElseThrow()),
+                                        member(node, listener.instancePort()),
                                         SiteDirectory.served(domains),
                                         sites.account(domains))
                                 .withSite(SITE)));
@@ -64,8 +63,8 @@ public record InstanceSitePlanner(
     /** Returns how an instance's domain is served. */
     public static ListenerSpec listener(DomainSpec domain) {
         return new ListenerSpec(
-                OptionalInt.of(SharedPorts.HTTP),
-                OptionalInt.of(domain.port()),
+                SharedPorts.HTTP,
+                domain.port(),
                 domain.passthrough() ? ListenerSpec.Protocol.TCP : ListenerSpec.Protocol.HTTP,
                 "",
                 SharedPorts.TLS,

@@ -12,7 +12,6 @@ import dev.covey.model.guests.MemberRequest;
 import dev.covey.model.guests.MemberRequest.MemberAction;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,7 +107,7 @@ final class MemberDrainer {
         Instant since = before.suspended().getOrDefault(member.id(), now);
         suspended.put(member.id(), since);
         serving.remove(member.id());
-        if (member.isDrained(since, Duration.ofSeconds(spec.listener().drainSeconds()), now)) {
+        if (member.isDrained(since, spec.listener().drainTimeout(), now)) {
             ready.add(member.id());
         }
     }

@@ -2,9 +2,9 @@ package dev.covey.master.elastic.control;
 
 import dev.covey.master.guests.groups.ElasticState.Presence;
 import dev.covey.master.guests.scheduler.SpreadCounts;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
-import dev.covey.model.elastic.ElasticSpec.Rollout.Mode;
 import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.elastic.RolloutPolicy;
+import dev.covey.model.elastic.RolloutPolicy.Mode;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,7 @@ import java.util.TreeSet;
 record ReplicaPlanner(
         int size,
         int version,
-        Rollout rollout,
+        RolloutPolicy rollout,
         Duration drain,
         LifecyclePolicy lifecycle,
         Instant now,
@@ -60,7 +60,7 @@ record ReplicaPlanner(
         boolean rolling = fresh < staying.size();
         int missing = size - staying.size();
         // A displaced instance is always replaced before it leaves, whatever an update may do.
-        int surge = Math.max(rollout.surge(), staying.stream().anyMatch(ElasticMember::displaced) ? 1 : 0);
+        int surge = Math.max(rollout.maxSurge(), staying.stream().anyMatch(ElasticMember::displaced) ? 1 : 0);
         int beside = rolling ? Math.min(size - fresh, missing + surge) : 0;
         surplus(staying, replaced).forEach(m -> leave.add(m.id()));
         Set<String> remove = new TreeSet<>();
@@ -113,7 +113,7 @@ record ReplicaPlanner(
     /** Returns the instances that can be drained without dropping below the desired size. */
     private List<ElasticMember> surplus(List<ElasticMember> staying, Set<String> replaced) {
         boolean rolling = staying.stream().anyMatch(m -> replaced.contains(m.id()));
-        Duration ready = Duration.ofSeconds(rolling ? rollout.readySeconds() : 0);
+        Duration ready = Duration.ofSeconds(rolling ? rollout.minReady() : 0);
         long serving = staying.stream()
                 .filter(m -> m.hasBeen(Presence.HEALTHY, ready, now))
                 .count();
@@ -128,7 +128,7 @@ record ReplicaPlanner(
         }
         List<ElasticMember> outdated =
                 candidates.stream().filter(m -> !m.displaced()).toList();
-        return firstToGo(outdated, staying, serving - size + rollout.unavailable());
+        return firstToGo(outdated, staying, serving - size + rollout.maxUnavailable());
     }
 
     /** Picks the unhealthy, then the outdated, then those in the fullest zone and worker. */

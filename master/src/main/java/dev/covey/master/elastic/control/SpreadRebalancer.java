@@ -11,6 +11,7 @@ import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,11 +104,11 @@ final class SpreadRebalancer {
     }
 
     private boolean isEnabled() {
-        return spec.rollout().rebalance() && spec.vpn().isEmpty();
+        return spec.rebalance() && spec.vpn().isEmpty();
     }
 
     private boolean isReplacing() {
-        boolean rolling = spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING;
+        boolean rolling = spec.rollout().mode() == RolloutPolicy.Mode.ROLLING;
         return staying.stream().anyMatch(m -> m.displaced() || (rolling && m.version() != spec.version()));
     }
 
@@ -134,7 +135,7 @@ final class SpreadRebalancer {
         if (now.isAfter(move.since()
                 .plus(STARTUP)
                 .plus(spec.lifecycle().timeout(true))
-                .plusSeconds(spec.rollout().readySeconds()))) {
+                .plusSeconds(spec.rollout().minReady()))) {
             return true;
         }
         List<ElasticMember> added = staying.stream()

@@ -81,7 +81,7 @@ public final class StackEffectHandler {
                 servers(resources, effect.cluster()),
                 bastion(wanted.get()));
         ObservedStack stack = stacks.reconcile(credentials, order, () -> confirm(scope));
-        if (wanted.get().scale().measure() == ScalingPolicy.Metric.CONNECTIONS) {
+        if (wanted.get().scale().metric() == ScalingPolicy.Metric.CONNECTIONS) {
             count(credentials, stack, effect.cluster(), metrics);
         }
         if (scalesByCpu(wanted.get())) {
@@ -92,8 +92,8 @@ public final class StackEffectHandler {
 
     private static boolean scalesByCpu(ElasticSpec cluster) {
         ScalingPolicy policy = cluster.scale();
-        return policy.measure() == ScalingPolicy.Metric.CPU
-                && policy.least() < policy.most()
+        return policy.metric() == ScalingPolicy.Metric.CPU
+                && policy.minSize() < policy.maxSize()
                 && cluster.vpn().isEmpty();
     }
 
@@ -152,10 +152,8 @@ public final class StackEffectHandler {
                 cloud.publicNetwork(),
                 cloud.dnsZone(),
                 cluster.labelIn(cloud.dnsZone()).orElse(""),
-                cluster.vpn().isPresent() ? 0 : listenerSpec.port().orElseThrow(),
-                cluster.vpn().isPresent()
-                        ? ElasticWorkerSetup.PORT
-                        : listenerSpec.inside().orElseThrow(),
+                cluster.vpn().isPresent() ? 0 : listenerSpec.port(),
+                cluster.vpn().isPresent() ? ElasticWorkerSetup.PORT : listenerSpec.instancePort(),
                 listenerSpec.protocol() == Protocol.HTTP,
                 listenerSpec.healthPath());
     }

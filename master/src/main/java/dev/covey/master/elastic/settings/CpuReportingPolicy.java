@@ -3,6 +3,7 @@ package dev.covey.master.elastic.settings;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.LaunchSettings.CpuReporting;
 import java.util.Optional;
 
@@ -15,12 +16,13 @@ final class CpuReportingPolicy {
 
     /** A cluster keeps the reporter once it has it: removing it would cause a needless roll-out. */
     static CpuReporting choose(
-            ElasticClusterInput form, Optional<SealedSecret> userData, Optional<ElasticSpec> before) {
-        boolean needed = form.scaleBy().equals("cpu") && form.maxSize() > form.minSize();
+            ElasticSettings settings, Optional<SealedSecret> userData, Optional<ElasticSpec> before) {
+        ScalingPolicy scale = settings.scale();
+        boolean needed = scale.metric() == ScalingPolicy.Metric.CPU && scale.maxSize() > scale.minSize();
         boolean present = before.filter(spec -> spec.member().setting().cpuReporting() == CpuReporting.CONSOLE)
                 .isPresent();
         // The servers of an elastic VPN are workers and report through their agents.
-        if (!form.vpnRoute().isEmpty() || !(needed || present)) {
+        if (settings.servesVpn() || !(needed || present)) {
             return CpuReporting.NONE;
         }
         FieldChecks.require(

@@ -1,14 +1,14 @@
 package dev.covey.master.elastic.settings;
 
-import dev.covey.master.elastic.settings.ElasticClusterInput.RolloutInput;
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.platform.kinds.SettingsPatcher;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.elastic.ElasticSpec;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,6 +18,8 @@ public final class RolloutOverride {
 
     /** The field of an update that holds them. */
     public static final String FIELD = "rolloutOverride";
+
+    private static final SettingsPatcher<RolloutPolicy> PATCHER = new SettingsPatcher<>(RolloutPolicy.class);
 
     private RolloutOverride() {}
 
@@ -37,20 +39,23 @@ public final class RolloutOverride {
      * @param next the updated spec, without an override
      * @param fields the update
      */
-    public static Optional<Rollout> after(ElasticSpec was, ElasticSpec next, ObjectNode fields) {
-        boolean rebalance = next.rollout().rebalance();
+    public static Optional<RolloutPolicy> after(
+            ElasticSpec was, ElasticSpec next, ObjectNode fields, Resources resources) {
+
         if (fields.hasNonNull(FIELD)) {
             FieldChecks.require(fields.get(FIELD).isObject(), FIELD, "must be an object like rollout.");
-            return Optional.of(patched(next.rollout(), fields.get(FIELD), rebalance));
+            return Optional.of(patched(next.rollout(), fields.get(FIELD), resources));
         }
         return was.savedRollout()
                 .filter(_ -> was.version() == next.version())
-                .map(_ -> patched(was.rollout(), fields.path("rollout"), rebalance));
+                .map(_ -> patched(was.rollout(), fields.path("rollout"), resources));
     }
 
-    private static Rollout patched(Rollout base, JsonNode patch, boolean rebalance) {
-        ObjectNode merged = Json.tree(RolloutInput.of(patch.has("mode") ? base.withoutCanary() : base));
-        patch.forEachEntry(merged::set);
-        return Json.readStrict(merged, RolloutInput.class).spec(rebalance);
+    private static RolloutPolicy patched(RolloutPolicy base, JsonNode patch, Resources resources) {
+        if (!(patch instanceof ObjectNode changes)) {
+            return base;
+        }
+        PATCHER.rejectUnknownFields(changes, List.of());
+        return PATCHER.patch(changes.has("mode") ? base.withCanary(0) : base, changes, resources);
     }
 }

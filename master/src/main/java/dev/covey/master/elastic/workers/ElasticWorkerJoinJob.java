@@ -1,7 +1,6 @@
 package dev.covey.master.elastic.workers;
 
-import dev.covey.master.cluster.membership.ChangeNode;
-import dev.covey.master.cluster.membership.NodeInput;
+import dev.covey.master.cluster.membership.NodeMapping;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.platform.command.LabelPatch;
@@ -77,7 +76,7 @@ public record ElasticWorkerJoinJob(
         Resource<NodeSpec, NodeStatus> node = joined(context, id);
         context.stage(SERVE);
         LabelPatch own = new LabelPatch(Map.of(ElasticWorkerSetup.LABEL, Optional.of(id)));
-        steps.run(context, "label", new ChangeNode(node.id(), NodeInput.of(own), workloads));
+        steps.run(context, "label", new NodeMapping(workloads).label(node.id(), own));
         Resource<InstanceSpec, InstanceStatus> instance = context.resources().require(GuestKinds.INSTANCE, id);
         String cluster = instance.spec().owner().orElseThrow().cluster();
         ElasticSpec.Vpn vpn = ElasticSpec.of(

@@ -1,8 +1,7 @@
 package dev.covey.master.elastic.workers;
 
-import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.DeleteNode;
-import dev.covey.master.cluster.membership.NodeInput;
+import dev.covey.master.cluster.membership.NodeMapping;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.platform.operations.JobCommandRunner;
@@ -45,8 +44,11 @@ public record ElasticWorkerLeaveJob(JobCommandRunner steps, NodeWorkloads worklo
             return "the worker was already removed";
         }
         if (context.resources().get(GuestKinds.INSTANCE, id).isPresent()) {
-            NodeInput drained = NodeInput.of(NodeSpec.Availability.DRAINED);
-            steps.run(context, "drain", new ChangeNode(node.get().id(), drained, workloads));
+
+            steps.run(
+                    context,
+                    "drain",
+                    new NodeMapping(workloads).setAvailability(node.get().id(), NodeSpec.Availability.DRAINED));
             return "the worker is drained";
         }
         steps.run(context, "remove", new DeleteNode(node.get().id(), OptionalLong.empty(), workloads));

@@ -1,100 +1,56 @@
 package dev.covey.master.guests.instances;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.guests.scheduler.WorkerInventory;
-import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.http.RequestBinder;
-import dev.covey.master.platform.kinds.RequestOption;
+import dev.covey.master.platform.kinds.SettingsWrite;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.guests.CloudServerSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import java.util.Map;
 import java.util.Optional;
 
-/**
- * Changes an instance. Its worker applies what it can at once, and the rest at the next start.
- *
- * @param instance id or name
- */
-public record ChangeInstance(String instance, UpdateInstanceRequest request, StoreSealer seals) implements Command {
+/** Changes an instance. Its worker applies what it can at once, and the rest at the next start. */
+record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSealer seals) {
 
-    /**
-     * The request to update an instance. Absent fields keep their value.
-     *
-     * @param name A new name.
-     * @param labels Labels to set; null removes one.
-     * @param node The worker that it is pinned to, which must be its current one; empty to unpin it.
-     */
-    public record UpdateInstanceRequest(
-            Optional<String> name,
-            Map<String, Optional<String>> labels,
-            @RequestOption(label = "NODE") Optional<String> node,
-            @JsonUnwrapped InstanceChanges settings) {}
-
-    @Override
-    public Kind kind() {
-        return GuestKinds.INSTANCE;
-    }
-
-    @Override
-    public String verb() {
-        return "update";
-    }
-
-    @Override
-    public CommandPlan plan(CommandContext context) {
-        var old = context.resources().find(GuestKinds.INSTANCE, instance);
+    /** Returns the changed specification, given the settings before the change. */
+    InstanceSpec spec(InstanceSettings before) {
+        CommandContext context = write.change().context();
+        var old = context.resources().find(GuestKinds.INSTANCE, write.meta().id());
         MemberRequests.requireAdminForNode(context.resources(), old.spec(), context.actor());
-        TransactionBuilder builder = context.newTransaction();
-        if (request.settings().running().isPresent()) {
+        TransactionBuilder builder = write.builder();
+        if (write.gives("running")) {
             WorkerInstanceCheck.expect(old);
             MemberRequests.requireNoRelease(old);
         }
         InstanceSpec spec = switch (old.spec()) {
             case WorkerInstanceSpec onWorker -> {
                 InstanceEditor.requireAdminForBridges(
-                        request.settings(), onWorker.options().bridges(), context.actor());
+                        settings, onWorker.options().bridges(), context.actor());
                 yield changed(context.resources(), old.narrowedTo(onWorker), builder);
             }
-            case CloudServerSpec server -> unchanged(old, server);
+            case CloudServerSpec server when settings.equals(before) -> server;
+            case CloudServerSpec _ -> throw owned(old);
         };
-        if (request.settings().running().isPresent() && MemberRequests.isBalanced(context.resources(), spec)) {
+        if (write.gives("running") && MemberRequests.isBalanced(context.resources(), spec)) {
             spec = MemberRequests.running(old, spec.running(), context);
         }
-        ResourceMeta meta = new LabelPatch(request.labels())
-                .of(old.meta().named(request.name().orElse(old.name())));
-        if (!spec.equals(old.spec()) || !meta.equals(old.meta())) {
+        if (write.changes(old, spec)) {
             InstanceMigration.requireNone(context.resources(), old, builder);
-            builder.update(old, meta.next(), spec);
         }
-        return CommandPlan.of(builder, old.key(), "name %s, running %s".formatted(meta.name(), spec.wantsToRun()));
-    }
-
-    private CloudServerSpec unchanged(Resource<?, ?> old, CloudServerSpec server) {
-        if (!request.settings().equals(RequestBinder.read(Json.object(), InstanceChanges.class))) {
-            throw owned(old);
-        }
-        return server;
+        return spec;
     }
 
     private static ProblemException owned(Resource<?, ?> instance) {
@@ -106,9 +62,7 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
     private WorkerInstanceSpec changed(
             Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> old, TransactionBuilder builder) {
         WorkerInstanceSpec next = pinned(
-                resources,
-                old,
-                new InstanceEditor(resources, old.key(), request.settings(), seals).apply(old.spec(), builder));
+                resources, old, new InstanceEditor(resources, old.key(), settings, seals).apply(old.spec(), builder));
         changeRootVolume(resources, old.name(), next, builder);
         if (next.running(true).equals(old.spec().running(true))) {
             return next;
@@ -132,14 +86,10 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
 
     private WorkerInstanceSpec pinned(
             Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next) {
-        if (request.node().isEmpty()) {
+        if (!write.gives("node")) {
             return next;
         }
-        InstanceSpec.Placement before = next.placement();
-        var placement = AffinityValidator.feasible(
-                resources,
-                new InstanceSpec.Placement(
-                        request.node().get(), before.zone(), before.apart(), before.together(), before.prefer()));
+        var placement = settings.placement().feasible(resources);
         String current = old.status().map(InstanceStatus::node).orElse("");
         FieldChecks.require(
                 placement.node().isEmpty()
@@ -159,10 +109,10 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
         PlacedVolume root =
                 PlacedVolume.find(resources, next.options().rootVolume().get());
         long bytes = InstanceShape.size(resources, next).diskBytes();
-        boolean grows = request.settings().diskBytes().isPresent()
-                || (request.settings().flavor().isPresent()
-                        && bytes > root.spec().bytes());
-        Optional<String> name = request.name()
+        boolean grows = settings.size().diskBytes().isPresent()
+                || (settings.size().flavor().isPresent() && bytes > root.spec().bytes());
+        Optional<String> name = Optional.of(write.meta().name())
+                .filter(_ -> write.gives("name"))
                 .map(each -> DisplayNames.prefix(each, 45) + "-root")
                 .filter(other -> root.name().startsWith(DisplayNames.prefix(oldName, 45))
                         && resources.named(GuestKinds.VOLUME, other).isEmpty());

@@ -5,15 +5,12 @@ import dev.covey.master.guests.images.ImageChecks;
 import dev.covey.master.guests.networks.IpAddressAllocator;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.guests.secrets.SealedEnvironment;
-import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.SealedSecret;
-import dev.covey.model.Type;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.nodes.NodePurpose;
@@ -25,7 +22,6 @@ import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.MachineSettings;
-import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.runtime.resource.Resources;
@@ -34,8 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Applies requested changes to the specification of a standalone instance, and validates them. */
-record InstanceEditor(Resources resources, Key key, InstanceChanges changes, StoreSealer seals) {
+/** Applies settings to the specification of a standalone instance, and validates them. */
+record InstanceEditor(Resources resources, Key key, InstanceSettings settings, StoreSealer seals) {
 
     private static final long GIBIBYTE = 1L << 30;
     private static final long MIN_MACHINE_MEMORY = 64L << 20;
@@ -55,7 +51,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 .map(_ -> new MachineSettings(MachineSettings.Firmware.BIOS, commonCpuModel(resources), List.of()));
         var options = new InstanceOptions(
                 Optional.of(machine ? MACHINE_SIZE : CONTAINER_SIZE),
-                machine ? InstanceOptions.RestartPolicy.ON_FAILURE : InstanceOptions.RestartPolicy.ALWAYS,
+                usualRestartPolicy(machine),
                 0,
                 0,
                 0,
@@ -77,8 +73,8 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
     }
 
     /** A card in a worker's bridge bypasses every filter, so only an administrator adds one. */
-    static void requireAdminForBridges(InstanceChanges changes, List<String> present, CommandActor actor) {
-        if (!present.containsAll(changes.bridges().orElse(List.of()))) {
+    static void requireAdminForBridges(InstanceSettings settings, List<String> present, CommandActor actor) {
+        if (!present.containsAll(settings.hardware().bridges().orElse(List.of()))) {
             actor.require(AccessRole.ADMIN);
         }
     }
@@ -96,7 +92,8 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
 
     /** Returns the changed specification, and reserves its address in the transaction. */
     WorkerInstanceSpec apply(WorkerInstanceSpec old, TransactionBuilder builder) {
-        refuseForeignSettings(old.options().machine().isPresent());
+        refuseForeignSettings(old);
+        InstanceSettings.InstanceSize changes = settings.size();
         Optional<Resource<FlavorSpec, NoStatus>> flavor =
                 changes.flavor().map(name -> resources.find(GuestKinds.FLAVOR, name));
         FlavorSpec base = flavor.map(Resource::spec).orElseGet(() -> InstanceShape.size(resources, old));
@@ -106,18 +103,14 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 changes.diskBytes().orElse(base.diskBytes()));
         String flavorId = size.equals(base) ? flavor.map(Resource::id).orElse(old.flavor()) : "";
         var next = new WorkerInstanceSpec(
-                changes.image().map(name -> image(old, name)).orElse(old.image()),
+                settings.image().equals(old.image()) ? old.image() : image(old, settings.image()),
                 flavorId,
-                changes.running().orElse(old.running()),
-                changes.command().orElse(old.command()),
-                SealedEnvironment.changed(old.environment(), changes.environment(), key.specRow(), seals),
-                changes.ports()
-                        .map(all -> all.stream()
-                                .map(port -> new PublishedPort(port.outside(), port.inside()))
-                                .toList())
-                        .orElse(old.ports()),
+                settings.running(),
+                settings.launch().command(),
+                SealedEnvironment.changed(old.environment(), settings.launch().environment(), key.specRow(), seals),
+                settings.ports(),
                 old.placement(),
-                changes.instanceClass().orElse(old.kind()),
+                settings.instanceClass(),
                 old.owner(),
                 setting(old.setting(), builder),
                 options(old.options(), Optional.of(size).filter(_ -> flavorId.isEmpty())));
@@ -135,34 +128,30 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
         return next;
     }
 
-    private void refuseForeignSettings(boolean machine) {
-        if (machine) {
+    private void refuseForeignSettings(WorkerInstanceSpec old) {
+        LaunchInput launch = settings.launch();
+        if (old.options().machine().isPresent()) {
+            String useUserData = "cannot be set for a virtual machine. Use user data instead.";
+            FieldChecks.require(launch.command().isEmpty(), "command", useUserData);
+            FieldChecks.require(launch.environment().isEmpty(), "environment", useUserData);
+            FieldChecks.require(launch.secrets().isEmpty(), "secrets", useUserData);
             FieldChecks.require(
-                    changes.command().orElse(List.of()).isEmpty(),
-                    "command",
-                    "cannot be set for a virtual machine. Use user data instead.");
-            FieldChecks.require(
-                    changes.environment().isEmpty(),
-                    "environment",
-                    "cannot be set for a virtual machine. Use user data instead.");
-            FieldChecks.require(
-                    changes.secrets().isEmpty(),
-                    "secrets",
-                    "cannot be set for a virtual machine. Use user data instead.");
-            FieldChecks.require(
-                    changes.capabilities().isEmpty() && changes.maxProcesses().isEmpty(),
+                    launch.privileges().equals(ContainerPrivileges.DEFAULT),
                     "capabilities",
                     "cannot be set for a virtual machine.");
-        } else {
-            FieldChecks.range(
-                    "shutdownSeconds", changes.shutdownSeconds().orElse(0), 0, MAX_CONTAINER_SHUTDOWN_SECONDS);
-            FieldChecks.require(
-                    changes.firmware().isEmpty()
-                            && changes.cpuModel().isEmpty()
-                            && changes.bridges().isEmpty(),
-                    "image",
-                    "is a container image. Firmware, CPU model and bridges apply only to virtual machines.");
+            return;
         }
+        int shutdownSeconds = settings.lifecycle().shutdownSeconds();
+        if (shutdownSeconds != old.options().shutdownSeconds()) {
+            FieldChecks.range("shutdownSeconds", shutdownSeconds, 0, MAX_CONTAINER_SHUTDOWN_SECONDS);
+        }
+        var hardware = settings.hardware();
+        FieldChecks.require(
+                hardware.firmware().isEmpty()
+                        && hardware.cpuModel().isEmpty()
+                        && hardware.bridges().isEmpty(),
+                "image",
+                "is a container image. Firmware, CPU model and bridges apply only to virtual machines.");
     }
 
     private String image(WorkerInstanceSpec old, String name) {
@@ -185,51 +174,35 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
     }
 
     private InstanceOptions options(InstanceOptions old, Optional<FlavorSpec> size) {
+        var lifecycle = settings.lifecycle();
+        var hardware = settings.hardware();
         return new InstanceOptions(
                 size,
-                changes.restartPolicy().orElse(old.restart()),
-                changes.shutdownSeconds().orElse(old.shutdownSeconds()),
-                changes.bootOrder().orElse(old.bootOrder()),
-                changes.bootDelaySeconds().orElse(old.bootDelaySeconds()),
+                lifecycle
+                        .restartPolicy()
+                        .orElse(usualRestartPolicy(old.machine().isPresent())),
+                lifecycle.shutdownSeconds(),
+                lifecycle.bootOrder(),
+                lifecycle.bootDelaySeconds(),
                 old.volumes(),
-                changes.sshKey().map(String::strip).orElse(old.sshKey()),
+                settings.sshKey().strip(),
                 old.machine()
-                        .map(machine -> new MachineSettings(
-                                changes.firmware().orElse(machine.firmware()),
-                                changes.cpuModel().orElse(machine.cpuModel()),
-                                changes.bridges().orElse(machine.bridges()))));
+                        .map(_ -> new MachineSettings(
+                                hardware.firmware().orElse(MachineSettings.Firmware.BIOS),
+                                hardware.cpuModel().orElseGet(() -> commonCpuModel(resources)),
+                                hardware.bridges().orElse(List.of()))));
+    }
+
+    private static InstanceOptions.RestartPolicy usualRestartPolicy(boolean machine) {
+        return machine ? InstanceOptions.RestartPolicy.ON_FAILURE : InstanceOptions.RestartPolicy.ALWAYS;
     }
 
     private LaunchSettings setting(LaunchSettings old, TransactionBuilder builder) {
-        String network = changes.backendNetwork()
-                .map(name -> idOf(GuestKinds.NETWORK, name))
-                .orElse(old.network());
-        String address = network.equals(old.network()) ? old.address() : "";
-        if (address.isEmpty() && !network.isEmpty()) {
-            address = IpAddressAllocator.of(resources, network).next(key.id());
-            builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE)); // nobody else gets the address
+        LaunchSettings next = settings.launch().onWorker(old, resources, key.specRow(), seals);
+        if (next.network().isEmpty() || !next.address().isEmpty()) {
+            return next;
         }
-        changes.userData().ifPresent(InstanceAccessInput::userData);
-        Optional<SealedSecret> userData = changes.userData().isEmpty()
-                ? old.userData()
-                : changes.userData()
-                        .filter(text -> !text.isEmpty())
-                        .map(text -> seals.sealUnlessHeld(key.specRow(), text, old.userData()));
-        var privileges = new ContainerPrivileges(
-                changes.capabilities().orElse(old.privileges().capabilities()),
-                changes.maxProcesses().orElse(old.privileges().maxProcesses()));
-        return new LaunchSettings(
-                "",
-                network,
-                address,
-                changes.keypair().map(name -> idOf(GuestKinds.KEYPAIR, name)).orElse(old.keypair()),
-                userData,
-                privileges,
-                old.cpuReporting(),
-                SecretBindings.changed(resources, old.secrets(), changes.secrets()));
-    }
-
-    private String idOf(Type<?, ?> type, String name) {
-        return name.isEmpty() ? "" : resources.find(type, name).id();
+        builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE)); // nobody else gets the address
+        return next.at(IpAddressAllocator.of(resources, next.network()).next(key.id()));
     }
 }

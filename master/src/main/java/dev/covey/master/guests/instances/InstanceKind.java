@@ -1,7 +1,5 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.guests.instances.ChangeInstance.UpdateInstanceRequest;
-import dev.covey.master.guests.instances.CreateInstance.CreateInstanceRequest;
 import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -12,6 +10,9 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.master.platform.kinds.SettingsMapping;
+import dev.covey.master.platform.kinds.SettingsWrite;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
@@ -19,14 +20,43 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Instances: containers and virtual machines. */
 public final class InstanceKind {
 
     private InstanceKind() {}
+
+    private record InstanceMapping(StoreSealer seals) implements SettingsMapping<InstanceSpec, InstanceSettings> {
+        @Override
+        public InstanceSettings read(InstanceSpec spec, Resources resources) {
+            return InstanceSettings.of(spec);
+        }
+
+        @Override
+        public InstanceSpec create(InstanceSettings settings, SettingsWrite write) {
+            return new CreateInstance(settings, seals).spec(write);
+        }
+
+        @Override
+        public InstanceSpec update(
+                InstanceSpec old, InstanceSettings before, InstanceSettings after, SettingsWrite write) {
+            return new ChangeInstance(after, write, seals).spec(before);
+        }
+
+        @Override
+        public List<String> auditFacts(InstanceSpec spec, Resources resources) {
+            Stream<String> image =
+                    resources.get(GuestKinds.IMAGE, spec.image()).stream().map(found -> "image " + found.name());
+            return Stream.concat(image, Stream.of("running " + spec.wantsToRun()))
+                    .toList();
+        }
+    }
 
     /** Passes on what an instance or a template refers to. In a cloud, its fields hold the cloud's own names. */
     public static void references(BiConsumer<Kind, Function<InstanceSpec, String>> declare) {
@@ -47,16 +77,8 @@ public final class InstanceKind {
                 .writtenBy(AccessLevel.OPERATOR);
         references(kind::refersTo);
         kind.refersToAll(GuestKinds.SECRET, (instance, _) -> SecretBindings.ids(instance.spec()));
-        return kind.write(
-                        "create",
-                        "Creates an instance.",
-                        CreateInstanceRequest.class,
-                        write -> new CreateInstance(write.body(CreateInstanceRequest.class), seals))
-                .write(
-                        "update",
-                        "Changes an instance. status.applied lists what waits for a restart.",
-                        UpdateInstanceRequest.class,
-                        write -> new ChangeInstance(write.target(), write.body(UpdateInstanceRequest.class), seals))
+        return kind.settings(ResourceSettings.mapped(InstanceSettings.class, new InstanceMapping(seals)))
+                .updateSummary("Changes an instance. status.applied lists what waits for a restart.")
                 .write(
                         new Verb(
                                 "delete",
@@ -102,6 +124,7 @@ public final class InstanceKind {
                         Column.text("Command", "{command:words}").detail(),
                         Column.of("Environment", "environment").detail(),
                         Column.of("Secrets", "secrets").detail(),
+                        Column.of("Network", "backendNetwork").detail(),
                         Column.of("Class", "class").detail(),
                         Column.of("Restart", "guest.restartPolicy").detail(),
                         Column.of("Zone", "zone").detail(),

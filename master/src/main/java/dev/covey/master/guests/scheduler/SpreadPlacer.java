@@ -4,6 +4,7 @@ import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -79,7 +80,7 @@ public final class SpreadPlacer {
         Optional<ElasticSpec> rolling = resources
                 .get(CoreKinds.CLUSTER, cluster)
                 .flatMap(c -> ElasticSpec.of(c.spec()))
-                .filter(spec -> spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING)
+                .filter(spec -> spec.rollout().mode() == RolloutPolicy.Mode.ROLLING)
                 .filter(spec -> spec.rollout().canary() == 0);
         Group group = new Group(
                 new SpreadCounts(resources, List.of()),

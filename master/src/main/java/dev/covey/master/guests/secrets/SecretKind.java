@@ -1,35 +1,34 @@
 package dev.covey.master.guests.secrets;
 
 import dev.covey.master.platform.api.AccessLevel;
-import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.master.platform.kinds.SettingsMapping;
+import dev.covey.master.platform.kinds.SettingsWrite;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.NoStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.ResourceMeta;
+import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.SecretSpec;
 import dev.covey.pki.RandomText;
+import dev.covey.runtime.resource.Resources;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Secrets: values that are written but never read through the API. */
-public final class SecretKind {
+public final class SecretKind implements SettingsMapping<SecretSpec, SecretKind.SecretSettings> {
 
     /** 256 bits, in characters that need no quoting in a URL, a shell or SQL. */
     private static final int GENERATED_LENGTH = 43;
@@ -44,47 +43,22 @@ public final class SecretKind {
     }
 
     /**
-     * The request to create a secret.
+     * What users set of a secret.
      *
-     * @param name Its name.
-     * @param labels Labels to set.
-     * @param value Text of up to 32 KiB. It is never returned.
+     * @param value Text of up to 32 KiB. It is never returned. A new value restarts the instances that use the secret,
+     *     and rolls out the elastic clusters.
      * @param generate Whether Covey chooses a value of 43 random letters and digits.
      * @param user The user name, if the value is a registry's password or token.
      */
-    public record CreateSecretRequest(
-            String name,
-            Map<String, Optional<String>> labels,
+    public record SecretSettings(
+            @Setting(writeOnly = true, option = Setting.NO_OPTION)
             Optional<String> value,
 
-            @RequestOption(description = "Let Covey choose a value of 43 random letters and digits.")
-            Optional<Boolean> generate,
-
-            @RequestOption(label = "NAME") Optional<String> user) {
-
+            @Setting(writeOnly = true, fixed = true) Optional<Boolean> generate,
+            @Setting(byDefault = "\"\"", label = "NAME") String user) {
         @Override
         public String toString() {
-            return "CreateSecretRequest[redacted]";
-        }
-    }
-
-    /**
-     * The request to update a secret. Absent fields keep their value.
-     *
-     * @param name A new name.
-     * @param labels Labels to set; null removes one.
-     * @param value A new value. Instances that use the secret restart, and elastic clusters roll out.
-     * @param user The user name, if the value is a registry's password or token.
-     */
-    public record UpdateSecretRequest(
-            Optional<String> name,
-            Map<String, Optional<String>> labels,
-            Optional<String> value,
-            @RequestOption(label = "NAME") Optional<String> user) {
-
-        @Override
-        public String toString() {
-            return "UpdateSecretRequest[redacted]";
+            return "SecretSettings[redacted]";
         }
     }
 
@@ -92,22 +66,15 @@ public final class SecretKind {
     public ResourceKind<SecretSpec, NoStatus> declare() {
         var rotate = new Verb(
                 "rotate",
-                "Replaces a secret's value with a random one, and restarts its users.",
+                "Replaces a secret's value with a random one, and restarts what uses it.",
                 "is rotated",
                 "",
                 true);
         return ResourceKind.of(GuestKinds.SECRET, SecretView.class, SecretView::of)
                 .writtenBy(AccessLevel.OPERATOR)
-                .write(
-                        "create",
-                        "Creates a secret.",
-                        CreateSecretRequest.class,
-                        write -> new Create(write.body(CreateSecretRequest.class), seals))
-                .update(
-                        "Changes a secret. A new value restarts its users; the same value changes nothing.",
-                        UpdateSecretRequest.class,
-                        request -> (secret, change) -> update(secret, request, change))
-                .action(rotate, (secret, change) -> rotate(secret, change))
+                .settings(ResourceSettings.mapped(SecretSettings.class, this))
+                .updateSummary("Changes a secret. A new value restarts what uses it; the same value changes nothing.")
+                .action(rotate, this::rotate)
                 .delete("Deletes a secret that nothing uses.")
                 .columns(
                         "Manages passwords, keys and registry logins.",
@@ -118,81 +85,67 @@ public final class SecretKind {
                         Column.of("Generated", "generated").detail());
     }
 
-    private record Create(CreateSecretRequest request, StoreSealer seals) implements Command {
-
-        @Override
-        public Kind kind() {
-            return GuestKinds.SECRET;
-        }
-
-        @Override
-        public String verb() {
-            return "create";
-        }
-
-        @Override
-        public CommandPlan plan(CommandContext context) {
-            boolean generate = request.generate().orElse(false);
-            FieldChecks.require(
-                    request.value().isPresent() != generate,
-                    "value",
-                    generate ? "cannot be given for a generated secret." : "is required unless it is generated.");
-            String value = request.value().map(SecretKind::checked).orElseGet(() -> generated(context));
-            ResourceMeta meta = new LabelPatch(request.labels()).of(context.newMeta(request.name()));
-            Key key = new Key(GuestKinds.SECRET, meta.id());
-            var spec = new SecretSpec(
-                    seals.seal(key.specRow(), value),
-                    1,
-                    context.now(),
-                    generate,
-                    request.user().orElse(""));
-            return CommandPlan.of(context.newTransaction().create(meta, spec), key, "name " + meta.name());
-        }
+    @Override
+    public SecretSettings read(SecretSpec spec, Resources resources) {
+        return new SecretSettings(Optional.empty(), Optional.empty(), spec.user());
     }
 
-    private CommandPlan update(
-            Resource<SecretSpec, NoStatus> secret, UpdateSecretRequest request, ResourceChange change) {
-        SecretSpec old = secret.spec();
-        ResourceMeta meta = new LabelPatch(request.labels())
-                .of(secret.meta().named(request.name().orElse(secret.name())));
-        var kept = old.withUser(request.user().orElse(old.user()));
-        SecretSpec next = request.value()
+    @Override
+    public SecretSpec create(SecretSettings settings, SettingsWrite write) {
+        boolean generate = settings.generate().orElse(false);
+        FieldChecks.require(
+                settings.value().isPresent() != generate,
+                "value",
+                generate ? "cannot be given for a generated secret." : "is required unless it is generated.");
+        String value = settings.value()
                 .map(SecretKind::checked)
-                .filter(value -> !hasValue(secret, value))
-                .map(value -> withValue(kept, value, false, change))
-                .orElse(kept);
-        return save(secret, meta, next, change);
+                .orElseGet(() -> generated(write.change().context()));
+        return withValue(1, value, generate, settings.user(), write.change());
+    }
+
+    @Override
+    public SecretSpec update(SecretSpec old, SecretSettings before, SecretSettings after, SettingsWrite write) {
+        return after.value()
+                .map(SecretKind::checked)
+                .filter(value -> !hasValue(write.change().key(), old, value))
+                .map(value -> withValue(old.version() + 1, value, false, after.user(), write.change()))
+                .orElseGet(() -> old.withUser(after.user()));
+    }
+
+    @Override
+    public CommandPlan updated(SecretSpec old, SecretSpec next, CommandPlan plan, SettingsWrite write) {
+        if (next.version() != old.version()) {
+            SecretRotation.plan(write.change(), seals, consumers);
+        }
+        return plan;
+    }
+
+    @Override
+    public List<String> auditFacts(SecretSpec spec, Resources resources) {
+        return List.of("version " + spec.version());
     }
 
     private CommandPlan rotate(Resource<SecretSpec, NoStatus> secret, ResourceChange change) {
-        SecretSpec next = withValue(secret.spec(), generated(change.context()), true, change);
-        return save(secret, secret.meta(), next, change);
+        SecretSpec old = secret.spec();
+        SecretSpec next = withValue(old.version() + 1, generated(change.context()), true, old.user(), change);
+        change.builder().update(secret, next);
+        SecretRotation.plan(change, seals, consumers);
+        return change.plan("name %s, version %d".formatted(secret.name(), next.version()));
     }
 
-    private CommandPlan save(
-            Resource<SecretSpec, NoStatus> old, ResourceMeta meta, SecretSpec next, ResourceChange change) {
-        if (!next.equals(old.spec()) || !meta.equals(old.meta())) {
-            change.builder().update(old, meta.next(), next);
-        }
-        if (next.version() != old.spec().version()) {
-            SecretRotation.plan(change, seals, consumers);
-        }
-        return change.plan("name %s, version %d".formatted(meta.name(), next.version()));
-    }
-
-    private SecretSpec withValue(SecretSpec old, String value, boolean generated, ResourceChange change) {
+    private SecretSpec withValue(int version, String value, boolean generated, String user, ResourceChange change) {
         return new SecretSpec(
                 seals.seal(change.key().specRow(), value),
-                old.version() + 1,
+                version,
                 change.context().now(),
                 generated,
-                old.user());
+                user);
     }
 
     /** A value that cannot be opened counts as different, so that it can be set again. */
-    private boolean hasValue(Resource<SecretSpec, NoStatus> secret, String value) {
+    private boolean hasValue(Key key, SecretSpec secret, String value) {
         try {
-            String present = seals.open(secret.key().specRow(), secret.spec().value());
+            String present = seals.open(key.specRow(), secret.value());
             return MessageDigest.isEqual(
                     value.getBytes(StandardCharsets.UTF_8), present.getBytes(StandardCharsets.UTF_8));
         } catch (ProblemException e) {

@@ -87,7 +87,7 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
 
     private ApiResponse start(ApiCall call, String pool, String name, PoolSpec spec, Optional<List<String>> nodes) {
         List<String> workers = nodes.orElse(List.of()).stream()
-                .map(node -> CreateVolume.workerWith(executor.reader().local(), Optional.empty(), node))
+                .map(node -> VolumeMapping.workerWith(executor.reader().local(), Optional.empty(), node))
                 .toList();
         return executor.accept(
                 call, PoolJob.start(ids.id(), pool, name, new PoolSpec(spec.driver(), spec.source(), workers)));

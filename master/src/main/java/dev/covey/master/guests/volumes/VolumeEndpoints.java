@@ -2,8 +2,6 @@ package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.volumes.AttachVolume.AttachVolumeRequest;
-import dev.covey.master.guests.volumes.ChangeVolume.UpdateVolumeRequest;
-import dev.covey.master.guests.volumes.CreateVolume.CreateVolumeRequest;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -14,6 +12,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.KindDescription.Column;
@@ -54,16 +53,8 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                 .writtenBy(AccessLevel.OPERATOR)
                 .refersTo(GuestKinds.POOL, VolumeSpec::pool)
                 .refersTo(GuestKinds.IMAGE, VolumeEndpoints::awaitedImage)
-                .write(
-                        "create",
-                        "Creates a volume.",
-                        CreateVolumeRequest.class,
-                        write -> new CreateVolume(write.body(CreateVolumeRequest.class)))
-                .write(
-                        "update",
-                        "Grows a volume or changes its replication.",
-                        UpdateVolumeRequest.class,
-                        write -> new ChangeVolume(write.target(), write.body(UpdateVolumeRequest.class)))
+                .settings(ResourceSettings.mapped(VolumeSettings.class, new VolumeMapping()))
+                .updateSummary("Grows or renames a volume, or changes its replication.")
                 .write(
                         new Verb(
                                 "delete",

@@ -25,10 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class RequestBinder {
     /** Reflection is done once for each record: a reader takes a constructor's argument from a request's fields. */
-    private record Shape(
-            List<RecordComponent> components,
-            List<Function<RequestFields, Object>> readers,
-            Constructor<?> constructor) {}
+    private record Shape(List<Function<RequestFields, Object>> readers, Constructor<?> constructor) {}
 
     private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
         @Override
@@ -38,10 +35,7 @@ public final class RequestBinder {
                 Constructor<?> constructor = type.getDeclaredConstructor(
                         components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
                 constructor.setAccessible(true);
-                return new Shape(
-                        components,
-                        components.stream().map(RequestBinder::reader).toList(),
-                        constructor);
+                return new Shape(components.stream().map(RequestBinder::reader).toList(), constructor);
             } catch (NoSuchMethodException e) {
                 throw new IllegalStateException("every record has a canonical constructor", e);
             }
@@ -75,11 +69,6 @@ public final class RequestBinder {
         } catch (ReflectiveOperationException e) {
             throw e.getCause() instanceof ProblemException refusal ? refusal : new IllegalStateException(e);
         }
-    }
-
-    /** Returns a record's components. Unlike those of {@link Class}, they keep their annotations once parsed. */
-    public static List<RecordComponent> components(Class<? extends Record> type) {
-        return SHAPES.get(type).components();
     }
 
     private static Function<RequestFields, Object> reader(RecordComponent component) {

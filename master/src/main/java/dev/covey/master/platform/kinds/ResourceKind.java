@@ -183,10 +183,9 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     /** Derives {@code create} and {@code update} from a record of settings. */
     public ResourceKind<S, T> settings(ResourceSettings<S, ?> rules, QueryParameter... flags) {
         Kind kind = type.kind();
-        settings = Optional.of(rules.record());
-        String noun = (kind.word().matches("[aeio].*") ? "an " : "a ") + kind.word();
+
         add(
-                new Verb(KindWrite.CREATE, "Creates %s.".formatted(noun), "created", "", false),
+                new Verb(KindWrite.CREATE, "Creates %s.".formatted(oneOfIt()), "created", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.NEW_SETTINGS),
                 write -> {
                     rules.checkRequest(write);
@@ -194,8 +193,14 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
                             kind, KindWrite.CREATE, context -> rules.create(kind, write.json(), context));
                 },
                 flags);
+        return updates(rules, flags);
+    }
+
+    /** Derives only {@code update} from a record of settings, for a kind whose resources come about otherwise. */
+    public ResourceKind<S, T> updates(ResourceSettings<S, ?> rules, QueryParameter... flags) {
+        settings = Optional.of(rules.record());
         return add(
-                new Verb(KindWrite.UPDATE, "Updates %s.".formatted(noun), "is updated", "", false),
+                new Verb(KindWrite.UPDATE, "Updates %s.".formatted(oneOfIt()), "is updated", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.CHANGED_SETTINGS),
                 write -> {
                     rules.checkRequest(write);
@@ -273,7 +278,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Lets its {@link #settings} be exported and imported as CSV. An export also has the {@code shown} fields. */
     public ResourceKind<S, T> csv(String... shown) {
-        table = Optional.of(new SettingsTable(settings.orElseThrow(), List.of(shown)));
+        table = Optional.of(new SettingsTable(SettingField.of(settings.orElseThrow()), List.of(shown)));
         return this;
     }
 
@@ -285,6 +290,14 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
                         new Verb(name, write.verb().summary(), write.verb().done(), hint, false),
                         write.doc(),
                         write.command()));
+        return this;
+    }
+
+    /** Replaces the sentence that describes the derived {@code update} in the API's document and in help. */
+    public ResourceKind<S, T> updateSummary(String sentence) {
+        KindWrite write = write(KindWrite.UPDATE);
+        Verb verb = new Verb(KindWrite.UPDATE, sentence, write.verb().done(), "", false);
+        writes.put(KindWrite.UPDATE, new KindWrite(verb, write.doc().withSummary(sentence), write.command()));
         return this;
     }
 
@@ -319,6 +332,10 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     /** Returns the kind that it declares. */
     public Kind kind() {
         return type.kind();
+    }
+
+    private String oneOfIt() {
+        return (kind().word().matches("[aeio].*") ? "an " : "a ") + kind().word();
     }
 
     private Command edit(String verb, WriteRequest write, Edit<S, T> edit) {

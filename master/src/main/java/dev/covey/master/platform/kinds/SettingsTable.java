@@ -2,11 +2,8 @@ package dev.covey.master.platform.kinds;
 
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Setting;
-import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.json.Json;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -24,15 +21,13 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param shown paths of further fields of the view, which are written and ignored when read
  */
-record SettingsTable(Class<? extends Record> settings, List<String> shown) {
+record SettingsTable(List<SettingField> settings, List<String> shown) {
 
     static final String NAME = "name";
     private static final String LABELS = "labels";
 
     List<String> columns() {
-        List<String> fields = RequestBinder.components(settings).stream()
-                .map(RecordComponent::getName)
-                .toList();
+        List<String> fields = settings.stream().map(SettingField::name).toList();
         return Stream.of(List.of(NAME), fields, List.of(LABELS), shown)
                 .flatMap(List::stream)
                 .toList();
@@ -60,16 +55,15 @@ record SettingsTable(Class<? extends Record> settings, List<String> shown) {
 
     private String nameOf(String column, String value, ViewContext views) {
         return field(column)
-                .flatMap(field -> KindCatalog.targetOf(field.getAnnotation(Setting.class)).stream())
+                .flatMap(field -> field.target().stream())
                 .map(kind -> views.name(kind.type(), value))
                 .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElse(value);
     }
 
-    private Stream<RecordComponent> field(String column) {
-        return RequestBinder.components(settings).stream()
-                .filter(field -> field.getName().equals(column));
+    private Stream<SettingField> field(String column) {
+        return settings.stream().filter(field -> field.name().equals(column));
     }
 
     /** Reads a file into items whose bodies hold the cells as text, or refuses all of it. */
@@ -120,7 +114,7 @@ record SettingsTable(Class<? extends Record> settings, List<String> shown) {
                         column,
                         field(column)
                                 .findFirst()
-                                .map(field -> value(field, text))
+                                .map(field -> value(field.component(), text))
                                 .orElseGet(() -> labels(text, view.path(LABELS))));
             }
         });

@@ -19,13 +19,13 @@ import dev.covey.runtime.ids.IdGenerator;
 record HopPlanner(StoreSealer seals) {
 
     InboundSpec complete(InboundSpec spec, ResourceChange change) {
-        return spec.withHops(spec.settings().hops().stream()
+        return spec.withHops(spec.settings().chain().hops().stream()
                 .map(node -> hop(node, spec, change))
                 .toList());
     }
 
     private InboundHop hop(String id, InboundSpec spec, ResourceChange change) {
-        int wanted = spec.settings().hopPort();
+        int wanted = spec.settings().chain().hopPort();
         boolean removed = change.resources().get(CoreKinds.NODE, id).isEmpty();
         return spec.hops().stream()
                 .filter(hop -> hop.node().equals(id) && (wanted == 0 || wanted == hop.port() || removed))

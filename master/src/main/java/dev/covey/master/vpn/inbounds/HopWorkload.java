@@ -39,12 +39,14 @@ public record HopWorkload() implements WorkloadKind {
     public List<String> removalEffects(Resources resources, String node) {
         return chains(resources, node)
                 .map(chain -> "The chain of inbound '%s' breaks at hop %d."
-                        .formatted(chain.name(), chain.spec().settings().hops().indexOf(node) + 2))
+                        .formatted(
+                                chain.name(),
+                                chain.spec().settings().chain().hops().indexOf(node) + 2))
                 .toList();
     }
 
     private static Stream<Resource<InboundSpec, InboundStatus>> chains(Resources resources, String node) {
         return resources.list(VpnKinds.INBOUND).stream()
-                .filter(inbound -> inbound.spec().settings().hops().contains(node));
+                .filter(inbound -> inbound.spec().settings().chain().hops().contains(node));
     }
 }

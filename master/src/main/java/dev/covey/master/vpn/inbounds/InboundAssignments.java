@@ -131,11 +131,11 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
 
     private EgressItem.Builder egress(InboundSettings settings, boolean entry, boolean exit) {
         return EgressItem.newBuilder()
-                .addAllAllowedNetworks(exit ? settings.allowedNetworks() : List.of())
+                .addAllAllowedNetworks(exit ? settings.blocking().allowedNetworks() : List.of())
                 .addAllNodes(nodeAddresses.get())
-                .setAllowSmtp(settings.allowSmtp())
-                .addAllBlockedPorts(settings.blockedPorts())
-                .addAllBlockedDomains(settings.blockedDomains())
+                .setAllowSmtp(settings.blocking().allowSmtp())
+                .addAllBlockedPorts(settings.blocking().blockedPorts())
+                .addAllBlockedDomains(settings.blocking().blockedDomains())
                 .setIdleTimeoutSeconds(settings.idleTimeoutSeconds())
                 .setConnectionLogSeconds(entry ? settings.connectionLogSeconds() : 0);
     }
@@ -150,7 +150,7 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                 .setPort(spec.port())
                 .setLocalPort(spec.sitePort())
                 .setProxyProtocol(spec.sendsProxyHeader())
-                .setBlockTorrents(inbound.spec().settings().blockTorrents())
+                .setBlockTorrents(inbound.spec().settings().blocking().blockTorrents())
                 .setRelayed(!spec.settings().advertise().isEmpty())
                 .setEgress(egress)
                 .setProbeCredential(ProbeCoordinator.credential(privateKey))
@@ -166,7 +166,7 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
 
     private void addStack(InboundItem.Builder item, Key inbound, InboundSpec spec, String realityKey) {
         ProtocolStack stack = spec.settings().stack();
-        item.setProtocol("vlessReality").addAllServerNames(spec.settings().serverNames());
+        item.setProtocol("vlessReality").addAllServerNames(spec.settings().tls().serverNames());
         if (!stack.equals(ProtocolStack.DEFAULT)) {
             item.setProtocol("stack").setStack(EndpointItems.item(stack));
         }

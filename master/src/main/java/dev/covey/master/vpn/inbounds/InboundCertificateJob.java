@@ -74,7 +74,7 @@ public record InboundCertificateJob(JobCommandRunner steps, StoreSealer seals, C
 
     private String order(JobContext job, Resource<InboundSpec, InboundStatus> inbound, AcmeAccount account)
             throws InterruptedException {
-        List<String> names = inbound.spec().settings().serverNames();
+        List<String> names = inbound.spec().settings().tls().serverNames();
         for (String name : names) {
             if (!new ChallengeSelfCheck(clock).passes(name, account.thumbprint())) {
                 throw new ProblemException(new Problem.Failed(

@@ -63,7 +63,7 @@ public final class InboundCertificateOrders implements RecurringOperation {
                     AcmeSettings acme = tls.acme().orElseThrow();
                     Instant due = InboundCertificates.leaf(inbound.spec())
                             .filter(_ -> tls.issuedBy().equals(acme.directory()))
-                            .filter(leaf -> inbound.spec().settings().serverNames().stream()
+                            .filter(leaf -> inbound.spec().settings().tls().serverNames().stream()
                                     .allMatch(name -> HostNames.cover(leaf, name)))
                             .map(RenewalSchedule::at)
                             .orElse(acme.since());

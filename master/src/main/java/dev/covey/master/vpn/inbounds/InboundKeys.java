@@ -42,9 +42,11 @@ record InboundKeys(StoreSealer seals) {
     InboundSpec complete(InboundSpec requested, ResourceChange change) {
         InboundSettings given = requested.settings();
         InboundSpec spec = requested.withSettings(given.withoutKeys());
-        if (given.security() == ProtocolStack.Security.NONE) {
+        if (given.stack().security() == ProtocolStack.Security.NONE) {
             return spec.withKeys(
-                    spec.privateKey(), given.serverKey().map(String::strip).orElse(spec.publicKey()), List.of());
+                    spec.privateKey(),
+                    given.keys().serverKey().map(String::strip).orElse(spec.publicKey()),
+                    List.of());
         }
         Optional<InboundSettings> before = change.resources()
                 .get(VpnKinds.INBOUND, change.key().id())
@@ -55,10 +57,11 @@ record InboundKeys(StoreSealer seals) {
         if (joined.isPresent()) {
             spec = copy(joined.get().spec(), joined.get().key(), spec, change.key());
         }
-        boolean otherIssuer = before.filter(was -> was.selfSigned() != given.selfSigned()
-                        || !was.acmeDirectory().equals(given.acmeDirectory()))
+        boolean otherIssuer = before.filter(
+                        was -> was.tls().selfSigned() != given.tls().selfSigned()
+                                || !was.tls().acmeDirectory().equals(given.tls().acmeDirectory()))
                 .isPresent();
-        InboundSpec next = given.security() == ProtocolStack.Security.TLS
+        InboundSpec next = given.stack().security() == ProtocolStack.Security.TLS
                 ? spec.withTls(tls(spec, given, otherIssuer, change))
                 : reality(spec, given, change.key());
         FieldChecks.require(
@@ -98,8 +101,9 @@ record InboundKeys(StoreSealer seals) {
     }
 
     private InboundSpec reality(InboundSpec spec, InboundSettings given, Key inbound) {
-        List<String> ids = given.shortIds().orElse(spec.shortIds());
-        return given.privateKey()
+        List<String> ids = given.keys().shortIds().orElse(spec.shortIds());
+        return given.keys()
+                .privateKey()
                 .map(String::strip)
                 .map(RealityKeys::of)
                 .filter(keys -> !keys.publicKey().equals(spec.publicKey()))
@@ -108,8 +112,8 @@ record InboundKeys(StoreSealer seals) {
     }
 
     private InboundTls tls(InboundSpec spec, InboundSettings given, boolean otherIssuer, ResourceChange change) {
-        String name = given.serverNames().getFirst();
-        if (given.certificate().isPresent()) {
+        String name = given.tls().serverNames().getFirst();
+        if (given.keys().certificate().isPresent()) {
             return uploaded(spec, given, change);
         }
         Optional<InboundTls> usable = spec.tls()
@@ -120,7 +124,7 @@ record InboundKeys(StoreSealer seals) {
         if (!otherIssuer && !ordered && usable.isPresent()) {
             return usable.get();
         }
-        if (given.selfSigned() && (otherIssuer || !ordered)) {
+        if (given.tls().selfSigned() && (otherIssuer || !ordered)) {
             P256Key key = P256Key.generate();
             Instant now = change.context().now();
             return held(List.of(PlaceholderCertificate.of(key, name, now, SELF_SIGNED_LIFE)), key.pem(), change.key());
@@ -130,7 +134,7 @@ record InboundKeys(StoreSealer seals) {
                 "certificate",
                 "is not valid for " + name + ". Give another, or an ACME directory.");
         FieldChecks.require(
-                given.serverNames().stream().noneMatch(HostLiterals::isAddress),
+                given.tls().serverNames().stream().noneMatch(HostLiterals::isAddress),
                 "serverNames",
                 "must be DNS names for ACME. An address needs your own certificate or a self-signed one.");
         // The old certificate serves until the new one is issued.
@@ -149,9 +153,9 @@ record InboundKeys(StoreSealer seals) {
         AcmeAccount.generate(seals).putIfAbsent(change.resources().view(), change.builder());
         Optional<AcmeSettings> usual =
                 change.resources().ownCluster().flatMap(own -> own.spec().acme());
-        String directory = given.acmeDirectory().isEmpty()
+        String directory = given.tls().acmeDirectory().isEmpty()
                 ? usual.map(AcmeSettings::directory).orElse(AcmeSettings.LETS_ENCRYPT)
-                : given.acmeDirectory();
+                : given.tls().acmeDirectory();
         return new AcmeSettings(
                 directory,
                 usual.map(AcmeSettings::email).orElse(""),
@@ -160,11 +164,12 @@ record InboundKeys(StoreSealer seals) {
 
     /** The core would ignore a certificate that does not match its key, and then fail every handshake. */
     private InboundTls uploaded(InboundSpec spec, InboundSettings given, ResourceChange change) {
-        String key = given.key().orElseThrow();
+        String key = given.keys().key().orElseThrow();
         FieldChecks.require(key.length() <= PemCodec.MAX_LENGTH, "key", "is too long.");
-        List<X509Certificate> chain =
-                CertificateFiles.read(given.certificate().orElseThrow(), key).chain();
-        String name = given.serverNames().getFirst();
+        List<X509Certificate> chain = CertificateFiles.read(
+                        given.keys().certificate().orElseThrow(), key)
+                .chain();
+        String name = given.tls().serverNames().getFirst();
         FieldChecks.require(HostNames.cover(chain.getFirst(), name), "certificate", "is not valid for " + name + ".");
         FieldChecks.require(
                 chain.getFirst()

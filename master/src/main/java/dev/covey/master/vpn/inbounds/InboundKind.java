@@ -135,7 +135,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         IdGenerator ids = change.context().ids();
         RealityKeys keys = RealityKeys.generate(ids::secret);
         SealedSecret sealed = seals.seal(change.key().specRow(), keys.privateKey());
-        if (settings.security() == ProtocolStack.Security.REALITY) {
+        if (settings.stack().security() == ProtocolStack.Security.REALITY) {
             return new InboundSpec(settings, sealed, keys.publicKey(), List.of(RealityKeys.shortId(ids::secret)));
         }
         int keyBytes = settings.stack().keyBytes();
@@ -158,13 +158,18 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         CommandPreconditions.unlocked(resources);
         var old = resources.get(VpnKinds.INBOUND, change.key().id());
         Optional<InboundSettings> before = old.map(each -> each.spec().settings());
-        boolean sameSharing =
-                before.filter(was -> was.ownSite() == settings.ownSite()).isPresent();
-        if (settings.ownSite()
-                && !(sameSharing && before.orElseThrow().masquerade().equals(settings.masquerade()))) {
+        boolean sameSharing = before.filter(
+                        was -> was.site().ownSite() == settings.site().ownSite())
+                .isPresent();
+        if (settings.site().ownSite()
+                && !(sameSharing
+                        && before.orElseThrow()
+                                .site()
+                                .masquerade()
+                                .equals(settings.site().masquerade()))) {
             OwnSiteCheck.check(settings, change);
         }
-        if (!settings.ownSite()) {
+        if (!settings.site().ownSite()) {
             old.ifPresent(inbound -> PortSharingCheck.mayLeave(inbound, resources));
         }
         PortSharingCheck.check(settings, change);

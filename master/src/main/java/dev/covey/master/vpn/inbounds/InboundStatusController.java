@@ -219,7 +219,7 @@ public final class InboundStatusController implements Controller {
                 unavailable(
                         Reason.MASQUERADE_DOWN,
                         "Masquerade site unavailable: the worker gets no TLS 1.3 from %s."
-                                .formatted(spec.settings().masquerade()),
+                                .formatted(spec.settings().site().masquerade()),
                         seen);
         };
     }

@@ -1,6 +1,5 @@
 package dev.covey.master.vpn.inbounds;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
@@ -22,7 +21,7 @@ import java.util.Optional;
 public record InboundView(
         @JsonUnwrapped ResourceHeader header,
 
-        @JsonUnwrapped @JsonIgnoreProperties("shortIds") InboundSettings settings,
+        @JsonUnwrapped InboundSettings settings,
 
         String nodeName,
         String routeName,
@@ -59,7 +58,7 @@ public record InboundView(
                 spec.settings().stack().title(),
                 spec.settings().stack().legacy(),
                 InboundCertificates.expiry(spec),
-                spec.settings().security() == ProtocolStack.Security.REALITY ? spec.publicKey() : "",
+                spec.settings().stack().security() == ProtocolStack.Security.REALITY ? spec.publicKey() : "",
                 spec.shortIds(),
                 new Health(status.state(), status.why(), status.observedGeneration(), status.reason()),
                 metrics.map(NodeMetrics.InboundMetrics::online).orElse(0),

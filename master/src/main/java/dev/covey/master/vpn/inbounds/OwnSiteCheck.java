@@ -22,7 +22,7 @@ final class OwnSiteCheck {
 
     static void check(InboundSettings settings, ResourceChange change) {
         Resources resources = change.resources();
-        HostPort site = HostPort.parse("masquerade", settings.masquerade(), SharedPorts.TLS);
+        HostPort site = HostPort.parse("masquerade", settings.site().masquerade(), SharedPorts.TLS);
         boolean served = resources.list(ElasticKinds.DOMAIN).stream()
                 .filter(domain -> SiteAddress.parse(domain.name()).covers(site.host()))
                 .anyMatch(domain -> isOnSharedPort(domain.spec(), resources));
@@ -30,7 +30,7 @@ final class OwnSiteCheck {
             throw CommandPreconditions.conflict(
                     "no_such_site",
                     "No cluster or instance serves '%s' on port 443. Add the domain first."
-                            .formatted(settings.masquerade()));
+                            .formatted(settings.site().masquerade()));
         }
         NodePurpose.BALANCER.require("node", resources.require(CoreKinds.NODE, settings.node()));
         if (ObservedNode.of(resources.view(), settings.node())

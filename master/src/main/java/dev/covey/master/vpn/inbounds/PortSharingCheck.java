@@ -61,12 +61,13 @@ public final class PortSharingCheck {
      * Refuses to remove the last inbound that forwards visitors to the sites while other inbounds still use its port.
      */
     static void mayLeave(Resource<InboundSpec, InboundStatus> inbound, Resources resources) {
-        if (!inbound.spec().settings().ownSite()) {
+        if (!inbound.spec().settings().site().ownSite()) {
             return;
         }
         var others = neighbors(inbound.spec().settings(), inbound.id(), resources);
         if (!others.isEmpty()
-                && others.stream().noneMatch(each -> each.spec().settings().ownSite())) {
+                && others.stream()
+                        .noneMatch(each -> each.spec().settings().site().ownSite())) {
             throw CommandPreconditions.conflict(
                     "port_taken",
                     "The sites need port 443 back. Move inbound '%s' to another port first."
@@ -90,7 +91,8 @@ public final class PortSharingCheck {
             return Optional.of("To share it, they need different server names or WebSocket paths.");
         }
         if (Stream.of(one, other)
-                .anyMatch(each -> each.transport().upgrades() && each.path().length() > MAX_PATH)) {
+                .anyMatch(each -> each.stack().transport().upgrades()
+                        && each.stack().path().length() > MAX_PATH)) {
             return Optional.of("On a shared port, a path can have at most " + MAX_PATH + " characters.");
         }
         return Optional.of("To share it under one name, they need the same masquerade site.")
@@ -98,22 +100,22 @@ public final class PortSharingCheck {
     }
 
     private static boolean needsOwnPort(InboundSettings inbound) {
-        return inbound.security() == ProtocolStack.Security.NONE
-                && !inbound.transport().upgrades();
+        return inbound.stack().security() == ProtocolStack.Security.NONE
+                && !inbound.stack().transport().upgrades();
     }
 
     private static boolean takesAnyName(InboundSettings inbound) {
-        return inbound.ownSite()
-                || inbound.localPort() != 0
+        return inbound.site().ownSite()
+                || inbound.site().localPort() != 0
                 || inbound.acceptedNames().stream().anyMatch(HostLiterals::isAddress);
     }
 
     private static List<Object> site(InboundSettings inbound) {
         return List.of(
-                inbound.masquerade().replaceFirst(":443$", ""),
-                inbound.ownSite(),
-                inbound.localPort(),
-                inbound.proxyProtocol());
+                inbound.site().masquerade().replaceFirst(":443$", ""),
+                inbound.site().ownSite(),
+                inbound.site().localPort(),
+                inbound.site().proxyProtocol());
     }
 
     /**

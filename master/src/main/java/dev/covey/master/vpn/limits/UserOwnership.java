@@ -77,7 +77,8 @@ public final class UserOwnership {
     /** Only administrators let a user into private networks. */
     private static void checkRoutes(Optional<UserSpec> before, UserSpec after, Resources resources) {
         resources.list(VpnKinds.INBOUND).stream()
-                .filter(inbound -> !inbound.spec().settings().allowedNetworks().isEmpty())
+                .filter(inbound ->
+                        !inbound.spec().settings().blocking().allowedNetworks().isEmpty())
                 .flatMap(inbound -> resources.get(VpnKinds.ROUTE, inbound.spec().route()).stream())
                 .forEach(route -> FieldChecks.require(
                         !mayUse(after, route.id())

@@ -102,7 +102,7 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
 
     private static boolean isAlike(InboundSettings one, InboundSettings other) {
         return one.node().equals(other.node())
-                && one.hops().equals(other.hops())
+                && one.chain().hops().equals(other.chain().hops())
                 && one.stack().title().equals(other.stack().title());
     }
 
@@ -116,7 +116,7 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
         ProtocolStack stack = stack(request, original);
         ObjectNode fields = Json.tree(first);
         fields.setAll(Json.tree(stack).put("fallback", true).put("hopPort", 0));
-        if (stack.security() != first.security()) {
+        if (stack.security() != first.stack().security()) {
             FieldChecks.require(
                     stack.security() != ProtocolStack.Security.REALITY,
                     "security",
@@ -129,8 +129,9 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
                     "serverNames",
                     "selfSigned",
                     "acmeDirectory"));
-            if (!first.hops().isEmpty() && first.hopMasquerades().isEmpty()) {
-                fields.putArray("hopMasquerades").add(first.masquerade());
+            if (!first.chain().hops().isEmpty()
+                    && first.chain().hopMasquerades().isEmpty()) {
+                fields.putArray("hopMasquerades").add(first.site().masquerade());
             }
         }
         request.selfSigned().ifPresent(on -> fields.put("selfSigned", on));
@@ -157,7 +158,7 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
                         protocol == ProtocolStack.Protocol.VLESS
                                 ? ProtocolStack.Transport.GRPC
                                 : ProtocolStack.Transport.TCP);
-        boolean hasSite = !original.spec().settings().masquerade().isEmpty()
+        boolean hasSite = !original.spec().settings().site().masquerade().isEmpty()
                 && request.serverName().isEmpty();
         return new ProtocolStack(
                 protocol,
@@ -173,7 +174,9 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
             InboundSettings wanted,
             Resources resources) {
         String word = EnumNames.of(
-                wanted.protocol() == ProtocolStack.Protocol.VLESS ? wanted.transport() : wanted.protocol());
+                wanted.stack().protocol() == ProtocolStack.Protocol.VLESS
+                        ? wanted.stack().transport()
+                        : wanted.stack().protocol());
         String stem = DisplayNames.abbreviated(original.name(), DisplayNames.MAX_LENGTH - 40);
         boolean taken =
                 resources.named(VpnKinds.INBOUND, stem + " (" + word + ")").isPresent();

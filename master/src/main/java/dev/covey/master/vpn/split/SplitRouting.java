@@ -75,7 +75,7 @@ public record SplitRouting(Map<String, SplitPolicy> policies, Map<String, Destin
                 pool.map(Resource::name).orElse(""),
                 list.isEmpty() ? SplitMode.ALL : route.map(RouteSpec::split).orElse(inbound.split()),
                 list,
-                inbound.allowedNetworks().stream()
+                inbound.blocking().allowedNetworks().stream()
                         .flatMap(range -> SplitEntries.network(range).stream())
                         .toList());
     }

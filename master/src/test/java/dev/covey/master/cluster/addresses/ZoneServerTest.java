@@ -17,6 +17,7 @@ import dev.covey.model.elastic.ClientPolicy;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
@@ -42,7 +43,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,8 +142,8 @@ class ZoneServerTest {
                 1,
                 new ScalingPolicy(1, 1, 0.7, 0.2),
                 new ElasticSpec.ListenerSpec(
-                        OptionalInt.of(80),
-                        OptionalInt.of(80),
+                        80,
+                        80,
                         ElasticSpec.ListenerSpec.Protocol.HTTP,
                         "",
                         443,
@@ -152,7 +152,7 @@ class ZoneServerTest {
                         ClientPolicy.DEFAULT,
                         BackendPolicy.DEFAULT,
                         ""),
-                ElasticSpec.Rollout.LAZY);
+                RolloutPolicy.LAZY);
         seed.create("shop", new ElasticClusterSpec(shop));
         seed.create("b1", new LoadBalancerSpec("shop", "w1", shop.listener(), List.of(), List.of(), ""));
         seed.create("b2", new LoadBalancerSpec("shop", "w2", shop.listener(), List.of(), List.of(), ""));

@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -49,8 +48,8 @@ import org.junit.jupiter.api.Timeout;
 final class CompromisedNodeJobTest {
 
     private static final ElasticSpec.ListenerSpec LISTENER = new ElasticSpec.ListenerSpec(
-            OptionalInt.of(80),
-            OptionalInt.of(80),
+            80,
+            80,
             ElasticSpec.ListenerSpec.Protocol.HTTP,
             "",
             443,

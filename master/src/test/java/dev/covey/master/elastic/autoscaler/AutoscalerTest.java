@@ -38,13 +38,13 @@ final class AutoscalerTest {
         int least = 1 + random.nextInt(10);
         ScalingPolicy policy =
                 new ScalingPolicy(least, least + random.nextInt(50), grow, random.nextDouble() * grow * 0.99);
-        double work = random.nextDouble() * policy.most();
+        double work = random.nextDouble() * policy.maxSize();
         int size = policy.clamp(1 + random.nextInt(60));
         int turned = 0;
         int way = 0;
         for (int step = 0; step < 200; step++) {
             int next = decide(policy, size, steady(work, size));
-            assertThat(next).isBetween(policy.least(), policy.most());
+            assertThat(next).isBetween(policy.minSize(), policy.maxSize());
             turned += way * (next - size) < 0 ? 1 : 0;
             way = next == size ? way : next - size;
             size = next;

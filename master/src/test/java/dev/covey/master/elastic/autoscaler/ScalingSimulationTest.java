@@ -17,7 +17,7 @@ final class ScalingSimulationTest {
         for (int i = 0; i < work.length; i++) {
             load.add(new ScalingSimulation.Demand(Duration.ofMinutes(10L * i), work[i]));
         }
-        ScalingPolicy policy = ScalingPolicy.of(1, 10, 0.7, 0.2, scaleBy, 0, List.of());
+        ScalingPolicy policy = new ScalingPolicy(1, 10, 0.7, 0.2, scaleBy, 0, List.of());
         return new ScalingSimulation(policy).play(1, load, HOUR);
     }
 

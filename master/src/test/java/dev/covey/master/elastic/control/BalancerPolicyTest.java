@@ -16,8 +16,8 @@ import dev.covey.model.elastic.DomainSpec;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
 import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
@@ -33,7 +33,7 @@ final class BalancerPolicyTest {
     private static final String ADDRESS = "10.0.0.60";
 
     private final ElasticFixture web =
-            new ElasticFixture(4).with(2, 2, "one", Rollout.LAZY).pass(5);
+            new ElasticFixture(4).with(2, 2, "one", RolloutPolicy.LAZY).pass(5);
 
     private int created;
 

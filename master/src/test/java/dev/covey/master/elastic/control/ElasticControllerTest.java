@@ -9,8 +9,8 @@ import dev.covey.model.cluster.ClusterStatus.State;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.elastic.ElasticKinds;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
-import dev.covey.model.elastic.ElasticSpec.Rollout.Mode;
+import dev.covey.model.elastic.RolloutPolicy;
+import dev.covey.model.elastic.RolloutPolicy.Mode;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.runtime.resource.Resources;
@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 
 final class ElasticControllerTest {
 
-    private static final Rollout ROLLING = new Rollout(Mode.ROLLING, 1, 10, 0);
+    private static final RolloutPolicy ROLLING = new RolloutPolicy(Mode.ROLLING, 1, 10, 0);
 
     @Test
     void aNewClusterGetsItsInstancesAndTwoLoadBalancers() {
         ElasticFixture web =
-                new ElasticFixture(3).with(3, 5, "one", Rollout.LAZY).pass(5);
+                new ElasticFixture(3).with(3, 5, "one", RolloutPolicy.LAZY).pass(5);
         assertThat(web.state().status().state()).isEqualTo(State.ACTIVE);
         assertThat(web.state().healthy()).isEqualTo(3);
         assertThat(web.instances()).extracting(Resource::name).contains("web-1", "web-2", "web-3");
@@ -38,7 +38,7 @@ final class ElasticControllerTest {
     @Test
     void theClusterScalesOutWithLoadAndBackInToItsMinimum() {
         ElasticFixture web =
-                new ElasticFixture(3).with(2, 6, "one", Rollout.LAZY).pass(60);
+                new ElasticFixture(3).with(2, 6, "one", RolloutPolicy.LAZY).pass(60);
         web.work = 1.9;
         web.pass(60);
         assertThat(web.state().healthy()).isEqualTo(4);
@@ -51,7 +51,7 @@ final class ElasticControllerTest {
     @Test
     void theInstancesOfAnAbandonedUpdateAreRecordedAsFailed() {
         ElasticFixture web =
-                new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+                new ElasticFixture(2).with(2, 2, "one", RolloutPolicy.LAZY).pass(5);
         web.change("broken", ROLLING);
         web.pass(200);
         assertThat(web.running("broken")).isZero();
@@ -63,7 +63,7 @@ final class ElasticControllerTest {
     @Test
     void waitingRequestsCountAsLoadAndPreventShrinking() {
         ElasticFixture web =
-                new ElasticFixture(3).with(2, 4, "one", Rollout.LAZY).pass(60);
+                new ElasticFixture(3).with(2, 4, "one", RolloutPolicy.LAZY).pass(60);
         web.work = 0.18;
         web.instances().forEach(instance -> web.waits.put(instance.id(), 1.0));
         assertThat(web.pass(30).state().size()).isEqualTo(4);
@@ -79,8 +79,8 @@ final class ElasticControllerTest {
     @Test
     void aLazyRolloutAffectsOnlyNewInstances() {
         ElasticFixture web =
-                new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
-        web.change("two", Rollout.LAZY);
+                new ElasticFixture(2).with(2, 2, "one", RolloutPolicy.LAZY).pass(5);
+        web.change("two", RolloutPolicy.LAZY);
         web.pass(60);
         assertThat(web.running("one")).isEqualTo(2);
         assertThat(web.state().status().why()).isEqualTo("0 of 2 instances are updated.");
@@ -93,7 +93,7 @@ final class ElasticControllerTest {
     @Test
     void aRollingUpdateReplacesAllInstancesWithoutReducingTheHealthyCount() {
         ElasticFixture web =
-                new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+                new ElasticFixture(3).with(3, 3, "one", RolloutPolicy.LAZY).pass(5);
         web.change("two", ROLLING);
         web.pass(90, () -> {
             assertThat(web.state().healthy()).isGreaterThanOrEqualTo(3);
@@ -106,8 +106,8 @@ final class ElasticControllerTest {
     @Test
     void aCanaryRolloutKeepsItsCountWhileTheClusterIsResized() {
         ElasticFixture web =
-                new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
-        web.change("two", new Rollout(Mode.ROLLING, 3, 10, 1));
+                new ElasticFixture(3).with(4, 4, "one", RolloutPolicy.LAZY).pass(5);
+        web.change("two", new RolloutPolicy(Mode.ROLLING, 3, 10, 1));
         web.pass(90, () -> assertThat(web.state().healthy()).isGreaterThanOrEqualTo(4));
         assertThat(web.running("two")).isEqualTo(1);
         assertThat(web.running("one")).isEqualTo(3);
@@ -126,8 +126,8 @@ final class ElasticControllerTest {
     @Test
     void unhealthyCanariesAreRolledBack() {
         ElasticFixture web =
-                new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
-        web.change("broken", new Rollout(Mode.ROLLING, 1, 10, 2));
+                new ElasticFixture(3).with(4, 4, "one", RolloutPolicy.LAZY).pass(5);
+        web.change("broken", new RolloutPolicy(Mode.ROLLING, 1, 10, 2));
         web.pass(300, () -> assertThat(web.running("one")).isGreaterThanOrEqualTo(4));
         assertThat(web.running("broken")).isZero();
         assertThat(web.instances()).hasSize(4);
@@ -136,7 +136,7 @@ final class ElasticControllerTest {
     @Test
     void anUpdateThatNeverBecomesHealthyIsRolledBack() {
         ElasticFixture web =
-                new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+                new ElasticFixture(3).with(3, 3, "one", RolloutPolicy.LAZY).pass(5);
         web.change("broken", ROLLING);
         web.pass(300, () -> assertThat(web.running("one")).isGreaterThanOrEqualTo(3));
         assertThat(web.running("broken")).isZero();
@@ -156,7 +156,7 @@ final class ElasticControllerTest {
     @Test
     void aNewMasterContinuesARollout() {
         ElasticFixture web =
-                new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
+                new ElasticFixture(3).with(4, 4, "one", RolloutPolicy.LAZY).pass(5);
         web.change("two", ROLLING);
         for (int i = 0; i < 15; i++) {
             web.pass(7, () -> assertThat(web.state().healthy()).isGreaterThanOrEqualTo(4));
@@ -169,7 +169,7 @@ final class ElasticControllerTest {
     @Test
     void aLostWorkersInstancesAndLoadBalancerMoveToOtherWorkers() {
         ElasticFixture web =
-                new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+                new ElasticFixture(3).with(3, 3, "one", RolloutPolicy.LAZY).pass(5);
         String gone = web.bench
                 .resources()
                 .list(ElasticKinds.LOAD_BALANCER)
@@ -190,7 +190,7 @@ final class ElasticControllerTest {
     @Test
     void whenAllWorkersAreSilentTheirLoadBalancersStay() {
         ElasticFixture web =
-                new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+                new ElasticFixture(2).with(2, 2, "one", RolloutPolicy.LAZY).pass(5);
         var before =
                 web.bench.resources().list(ElasticKinds.LOAD_BALANCER).stream().map(Resource::id);
         for (String worker : List.of("w1", "w2")) {
@@ -205,7 +205,7 @@ final class ElasticControllerTest {
     @Test
     void aLargeScaleInDrainsAllSurplusInstancesAtOnce() {
         ElasticFixture web =
-                new ElasticFixture(20).with(60, 60, "one", Rollout.LAZY).pass(10);
+                new ElasticFixture(20).with(60, 60, "one", RolloutPolicy.LAZY).pass(10);
         web.resize(5);
         web.pass(
                 10,
@@ -216,7 +216,7 @@ final class ElasticControllerTest {
     @Test
     void drainingAWorkerMovesItsInstancesWithoutReducingTheHealthyCount() {
         ElasticFixture web =
-                new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+                new ElasticFixture(3).with(3, 3, "one", RolloutPolicy.LAZY).pass(5);
         String drained = web.instances().getFirst().status().orElseThrow().node();
         Resources resources = web.bench.resources();
         var node = resources.require(CoreKinds.NODE, drained);
@@ -231,7 +231,7 @@ final class ElasticControllerTest {
     @Test
     void aDegradedClusterRecoversOnlyWhenItsInstancesAreHealthy() {
         ElasticFixture web =
-                new ElasticFixture(3).with(1, 1, "one", Rollout.LAZY).pass(5);
+                new ElasticFixture(3).with(1, 1, "one", RolloutPolicy.LAZY).pass(5);
         web.firewalled.addAll(List.of("w1", "w2", "w3"));
         web.pass(300);
         assertThat(web.placement()).as("it was replaced").doesNotContainKey("web-1");
@@ -249,7 +249,7 @@ final class ElasticControllerTest {
     @Test
     void deletingAClusterRemovesItsInstancesBalancersAndState() {
         ElasticFixture web =
-                new ElasticFixture(2).with(30, 30, "one", Rollout.LAZY).pass(10);
+                new ElasticFixture(2).with(30, 30, "one", RolloutPolicy.LAZY).pass(10);
         web.closingState = ReportedState.STOPPED; // no request is in flight
         web.bench.seed.commit(new TransactionBuilder(web.bench.store.view())
                 .delete(web.bench.resources().require(CoreKinds.CLUSTER, ElasticFixture.WEB)));

@@ -2,7 +2,6 @@ package dev.covey.master.elastic.control;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.clusters.ChangeElasticCluster;
-import dev.covey.master.elastic.settings.ElasticSecrets;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedBalancer.Health;
@@ -35,7 +34,7 @@ import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ElasticSpec.ListenerSpec;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
@@ -60,7 +59,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -182,7 +180,7 @@ public final class ElasticFixture {
     }
 
     /** Makes the cluster. */
-    ElasticFixture with(int least, int most, String image, Rollout rollout) {
+    ElasticFixture with(int least, int most, String image, RolloutPolicy rollout) {
         bench.seed.create(WEB, new ElasticClusterSpec(spec(1, least, most, image, rollout)));
         return this;
     }
@@ -260,24 +258,38 @@ public final class ElasticFixture {
         var cluster = bench.resources().require(CoreKinds.CLUSTER, WEB);
         ElasticSpec was = ElasticSpec.of(cluster.spec()).orElseThrow();
         ElasticSpec now = new ElasticSpec(
-                was.member(), was.version(), new ScalingPolicy(size, size, 0.7, 0.2), was.listener(), was.rollout());
+                        was.member(),
+                        was.version(),
+                        new ScalingPolicy(size, size, 0.7, 0.2),
+                        was.listener(),
+                        was.rollout())
+                .withRebalance(was.rebalance());
         bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
+    }
+
+    /** Turns rebalancing off. */
+    ElasticFixture withoutRebalancing() {
+        var cluster = bench.resources().require(CoreKinds.CLUSTER, WEB);
+        ElasticSpec now = ElasticSpec.of(cluster.spec()).orElseThrow().withRebalance(false);
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
+        return this;
     }
 
     /** Has it made of another image. */
-    void change(String image, Rollout rollout) {
+    void change(String image, RolloutPolicy rollout) {
         var cluster = bench.resources().require(CoreKinds.CLUSTER, WEB);
         ElasticSpec was = ElasticSpec.of(cluster.spec()).orElseThrow();
         ElasticSpec now = spec(
-                Math.max(was.version(), state().refused()) + 1,
-                was.scale().least(),
-                was.scale().most(),
-                image,
-                rollout);
+                        Math.max(was.version(), state().refused()) + 1,
+                        was.scale().minSize(),
+                        was.scale().maxSize(),
+                        image,
+                        rollout)
+                .withRebalance(was.rebalance());
         bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
     }
 
-    private static ElasticSpec spec(int version, int least, int most, String image, Rollout rollout) {
+    private static ElasticSpec spec(int version, int least, int most, String image, RolloutPolicy rollout) {
         InstanceSpec member = new WorkerInstanceSpec(
                 image,
                 "small",
@@ -293,8 +305,8 @@ public final class ElasticFixture {
                 version,
                 new ScalingPolicy(least, most, 0.7, 0.2),
                 new ListenerSpec(
-                        OptionalInt.of(80),
-                        OptionalInt.of(8080),
+                        80,
+                        8080,
                         ListenerSpec.Protocol.HTTP,
                         "",
                         443,
@@ -308,7 +320,7 @@ public final class ElasticFixture {
 
     /** Returns the settings of a cluster of these instances. */
     public static ElasticSpec specOf(InstanceSpec member) {
-        ElasticSpec usual = spec(1, 1, 3, member.image(), Rollout.LAZY);
+        ElasticSpec usual = spec(1, 1, 3, member.image(), RolloutPolicy.LAZY);
         return new ElasticSpec(member, 1, usual.scale(), usual.listener(), usual.rollout());
     }
 
@@ -464,7 +476,6 @@ public final class ElasticFixture {
                 ids.id(),
                 Optional.empty(),
                 Json.readObject(Json.utf8(json.replace('\'', '"'))),
-                new ElasticSecrets(Map.of(), Optional.empty()),
                 LabelPatch.UNCHANGED,
                 SEALS));
     }

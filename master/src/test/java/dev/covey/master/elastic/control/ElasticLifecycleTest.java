@@ -7,8 +7,8 @@ import dev.covey.master.guests.instances.DeleteInstance;
 import dev.covey.master.guests.instances.InstanceFailure;
 import dev.covey.model.cluster.ClusterStatus.State;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
 import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.GuestKinds;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +21,7 @@ final class ElasticLifecycleTest {
     private static final String ROLL_OUT = "{'image': 'two', 'rolloutOverride': {'mode': 'rolling'}}";
     private static final String MIGRATE = "{'releaseCommand': 'manage migrate'}";
 
-    private final ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY);
+    private final ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", RolloutPolicy.LAZY);
 
     private List<String> events() {
         return web.bench.resources().list(CoreKinds.EVENT).stream()
@@ -57,13 +57,13 @@ final class ElasticLifecycleTest {
         web.pass(5).patch("{'image': 'two', 'rolloutOverride': {'mode': 'rolling', 'canary': 1, 'maxSurge': 2}}");
         web.pass(30).patch("{'drainSeconds': 5}");
         assertThat(web.pass(30).running("two")).isEqualTo(1);
-        assertThat(web.wanted().defaultRollout()).isEqualTo(Rollout.LAZY);
+        assertThat(web.wanted().defaultRollout()).isEqualTo(RolloutPolicy.LAZY);
         web.patch(ROLL_OUT);
         assertThat(web.pass(40).running("two")).isEqualTo(2);
         assertThat(web.patch(ROLL_OUT).kind()).as("nothing is left to replace").isEqualTo(CoreKinds.CLUSTER);
         web.patch("{'image': 'one'}");
         assertThat(web.pass(40).running("two")).isEqualTo(2);
-        assertThat(web.wanted().rollout()).isEqualTo(Rollout.LAZY);
+        assertThat(web.wanted().rollout()).isEqualTo(RolloutPolicy.LAZY);
     }
 
     @Test

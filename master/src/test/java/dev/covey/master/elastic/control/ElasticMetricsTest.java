@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.metrics.TimeSeriesArchive;
 import dev.covey.model.elastic.ElasticKinds;
-import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ElasticMetricsTest {
-    private final ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", ElasticSpec.Rollout.LAZY);
+    private final ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", RolloutPolicy.LAZY);
 
     private List<ElasticMetricsView.Point> points() {
         var archive = new TimeSeriesArchive(web.bench.store, web.metrics.series(), web.bench.clock);

@@ -7,8 +7,8 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.elastic.ElasticKinds;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
-import dev.covey.model.elastic.ElasticSpec.Rollout.Mode;
+import dev.covey.model.elastic.RolloutPolicy;
+import dev.covey.model.elastic.RolloutPolicy.Mode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 
 final class ElasticPlacementTest {
 
-    private static final Rollout ROLLING = new Rollout(Mode.ROLLING, 1, 2, 0);
-    private static final Rollout IN_PLACE = new Rollout(Mode.ROLLING, 0, 2, 0, 1, true);
+    private static final RolloutPolicy ROLLING = new RolloutPolicy(Mode.ROLLING, 1, 2, 0);
+    private static final RolloutPolicy IN_PLACE = new RolloutPolicy(Mode.ROLLING, 0, 2, 0, 1);
 
     private static Runnable serving(ElasticFixture web, int least, int mostInstances) {
         return () -> {
@@ -31,7 +31,7 @@ final class ElasticPlacementTest {
     }
 
     /** A cluster that is all on w1 at the moment when w2 returns. */
-    private static ElasticFixture crowded(int size, Rollout rollout) {
+    private static ElasticFixture crowded(int size, RolloutPolicy rollout) {
         ElasticFixture web =
                 new ElasticFixture(2).with(size, size, "one", rollout).pass(5);
         web.lose("w2");
@@ -63,10 +63,11 @@ final class ElasticPlacementTest {
             Random random = new Random(seed);
             List<String> zones =
                     random.ints(2 + seed % 5, 0, 3).mapToObj(z -> "z" + z).toList();
-            Rollout rollout = new Rollout(Mode.ROLLING, seed % 3, 0, 0, seed % 3 == 1 ? 0 : 1, false);
+            RolloutPolicy rollout = new RolloutPolicy(Mode.ROLLING, seed % 3, 0, 0, seed % 3 == 1 ? 0 : 1);
             ElasticFixture web = new ElasticFixture(zones.size())
                     .zones(zones)
                     .with(2, 2, "one", rollout)
+                    .withoutRebalancing()
                     .pass(3);
             assertSpread(web, zones, seed);
             web.resize(9);
@@ -94,7 +95,7 @@ final class ElasticPlacementTest {
     @Test
     void aReturningWorkerGetsItsShareOneInstanceAtATimeWhileMastersChange() {
         ElasticFixture web =
-                crowded(5, new Rollout(Mode.ROLLING, 3, 10, 0, 2, true)).pass(50);
+                crowded(5, new RolloutPolicy(Mode.ROLLING, 3, 10, 0, 2)).pass(50);
         assertThat(web.placement().values()).containsOnly("w1");
         assertThat(web.state().status().warnings().toString()).contains("not spread");
         for (int i = 0; i < 20; i++) {
@@ -106,8 +107,7 @@ final class ElasticPlacementTest {
 
     @Test
     void withRebalancingOffThereIsOnlyAWarning() {
-        ElasticFixture web =
-                crowded(2, new Rollout(Mode.LAZY, 1, 10, 0, 0, false)).pass(90);
+        ElasticFixture web = crowded(2, RolloutPolicy.LAZY).withoutRebalancing().pass(90);
         assertThat(web.placement().values()).containsOnly("w1");
         assertThat(web.state().status().warnings().toString()).contains("turned off");
     }

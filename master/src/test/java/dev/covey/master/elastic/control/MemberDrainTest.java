@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.elastic.clusters.DeleteElasticCluster;
-import dev.covey.master.guests.instances.ChangeInstance;
 import dev.covey.master.guests.instances.DeleteInstance;
+import dev.covey.master.guests.instances.InstanceKind;
 import dev.covey.master.guests.instances.tasks.RestartMember;
 import dev.covey.master.guests.instances.tasks.StartSnapshot;
-import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -16,7 +16,7 @@ import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.cluster.nodes.NodeSpec.Availability;
 import dev.covey.model.elastic.BalancerDrain.Phase;
 import dev.covey.model.elastic.ElasticKinds;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class MemberDrainTest {
 
     private final ElasticFixture web =
-            new ElasticFixture(3).with(2, 2, "one", Rollout.LAZY).pass(5);
+            new ElasticFixture(3).with(2, 2, "one", RolloutPolicy.LAZY).pass(5);
 
     private final List<String> members =
             web.instances().stream().map(Resource::id).toList();
@@ -238,8 +238,8 @@ final class MemberDrainTest {
     }
 
     private void update(String id, String json) {
-        var request = RequestBinder.read(Json.readObject(Json.utf8(json)), ChangeInstance.UpdateInstanceRequest.class);
-        web.run(new ChangeInstance(id, request, ElasticFixture.SEALS));
+        web.run(InstanceKind.declare(ElasticFixture.SEALS)
+                .command("update", WriteRequest.of(id, Json.readObject(Json.utf8(json)))));
     }
 
     private void setWorker(String id, Availability availability) {

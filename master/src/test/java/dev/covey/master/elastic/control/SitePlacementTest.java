@@ -10,8 +10,8 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.DomainSpec;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticKinds;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
 import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 final class SitePlacementTest {
 
     private final ElasticFixture web =
-            new ElasticFixture(4).with(2, 2, "one", Rollout.LAZY).pass(5);
+            new ElasticFixture(4).with(2, 2, "one", RolloutPolicy.LAZY).pass(5);
 
     @Test
     void allSitesUseTheSameWorkersThroughALossAndAReturn() {

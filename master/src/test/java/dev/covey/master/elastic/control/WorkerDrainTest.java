@@ -17,8 +17,8 @@ import dev.covey.model.elastic.BalancerDrain.Phase;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
 import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.NetworkSpec;
 import dev.covey.model.json.Json;
@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class WorkerDrainTest {
 
     private final ElasticFixture web =
-            new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+            new ElasticFixture(3).with(3, 3, "one", RolloutPolicy.LAZY).pass(5);
 
     @Test
     void aBalancerIsWithdrawnThenClosedAndComesBackOnResume() {

@@ -24,7 +24,7 @@ import dev.covey.model.elastic.ClientPolicy;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ElasticSpec.ListenerSpec;
-import dev.covey.model.elastic.ElasticSpec.Rollout;
+import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.CloudServerSpec;
 import dev.covey.model.guests.GuestKinds;
@@ -39,7 +39,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +46,7 @@ import org.junit.jupiter.api.Test;
 class StackControllerTest {
 
     private static final String SHOP = "shop";
-    private static final Rollout ROLLING = new Rollout(Rollout.Mode.ROLLING, 1, 0, 0);
+    private static final RolloutPolicy ROLLING = new RolloutPolicy(RolloutPolicy.Mode.ROLLING, 1, 0, 0);
 
     private final EngineFixture bench = new EngineFixture(
             new InstancesController(new NoHeartbeats(), new MigrationArbiter()),
@@ -65,8 +64,8 @@ class StackControllerTest {
                 version,
                 new ScalingPolicy(size, size, 0.7, 0.2),
                 new ListenerSpec(
-                        OptionalInt.of(80),
-                        OptionalInt.of(8080),
+                        80,
+                        8080,
                         ListenerSpec.Protocol.HTTP,
                         "",
                         443,
@@ -170,7 +169,7 @@ class StackControllerTest {
         running();
         var cluster = bench.resources().require(CoreKinds.CLUSTER, SHOP);
         ElasticSpec was = ElasticSpec.of(cluster.spec()).orElseThrow();
-        ScalingPolicy policy = ScalingPolicy.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
+        ScalingPolicy policy = new ScalingPolicy(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
         ElasticSpec next = new ElasticSpec(was.member(), 1, policy, was.listener(), was.rollout());
         bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
         connections = 250;

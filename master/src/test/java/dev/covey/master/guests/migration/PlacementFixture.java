@@ -1,7 +1,6 @@
 package dev.covey.master.guests.migration;
 
-import dev.covey.master.cluster.membership.ChangeNode;
-import dev.covey.master.cluster.membership.NodeInput;
+import dev.covey.master.cluster.membership.NodeMapping;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.status.InstancesController;
 import dev.covey.master.guests.instances.status.ObservedInstance;
@@ -143,10 +142,8 @@ abstract class PlacementFixture {
     }
 
     void drain(String node) {
-        engine.seed.commit(new ChangeNode(
-                        node,
-                        NodeInput.of(NodeSpec.Availability.DRAINED),
-                        AllProducts.DEFAULT.workloads(new ClusterMetrics()))
+        engine.seed.commit(new NodeMapping(AllProducts.DEFAULT.workloads(new ClusterMetrics()))
+                .setAvailability(node, NodeSpec.Availability.DRAINED)
                 .plan(new CommandContext(
                         resources(),
                         engine.clock.instant(),

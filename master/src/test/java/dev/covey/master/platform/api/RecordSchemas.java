@@ -18,6 +18,7 @@ import dev.covey.master.platform.http.MergePatch;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.ResourceList;
+import dev.covey.master.platform.kinds.SettingField;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Setting;
@@ -67,7 +68,7 @@ public final class RecordSchemas {
     }
 
     /** Returns the schema of a request that creates or updates a resource with these settings. */
-    public ObjectNode settingsRequest(Class<?> type, boolean creates) {
+    private ObjectNode settingsRequest(Class<?> type, boolean creates) {
         ObjectNode schema = Json.object().put("type", "object");
         ObjectNode properties = schema.putObject("properties");
         ArrayNode required = schema.putArray("required");
@@ -78,21 +79,22 @@ public final class RecordSchemas {
         if (creates) {
             required.add("name");
         }
-        JsonNode fields = generator(type).generateSchema(type).path("properties");
-        for (RecordComponent component : type.getRecordComponents()) {
-            Setting setting = component.getAnnotation(Setting.class);
-            ObjectNode field = (ObjectNode) fields.path(component.getName());
+        for (SettingField each : SettingField.of(type)) {
+            Setting setting = each.setting();
+            RecordComponent component = each.component();
+            ObjectNode field = schema(each);
+
             boolean optional = component.getType() == Optional.class;
             if (optional) {
                 field.set("type", field.arrayNode().add(field.path("type")).add("null"));
             }
             if (creates && !setting.byDefault().isEmpty() && !setting.computed()) {
-                field.set("default", Json.readTree(Json.utf8(setting.byDefault())));
-            } else if (creates && !optional && !setting.computed()) {
-                required.add(component.getName());
+                field.set("default", each.byDefault());
+            } else if (creates && !optional && component.getType() != Map.class && !setting.computed()) {
+                required.add(each.name());
             }
             if (creates || !setting.fixed()) {
-                properties.set(component.getName(), field);
+                properties.set(each.name(), field);
             }
         }
         ObjectNode labels = properties
@@ -101,6 +103,13 @@ public final class RecordSchemas {
                 .put("description", "Labels to set; null removes one.");
         labels.putObject("additionalProperties").putArray("type").add("string").add("null");
         return schema.put("additionalProperties", false);
+    }
+
+    /** Returns the schema of one setting. */
+    public ObjectNode schema(SettingField field) {
+        Class<?> part = field.component().getDeclaringRecord();
+        return (ObjectNode)
+                generator(part, true).generateSchema(part).path("properties").path(field.name());
     }
 
     /** Returns a reference to the schema of a record, or of a list of them. */
@@ -131,7 +140,11 @@ public final class RecordSchemas {
     }
 
     private SchemaGenerator generator(Class<?> root) {
-        boolean request = root.getSimpleName().endsWith("Request");
+        return generator(root, root.getSimpleName().endsWith("Request"));
+    }
+
+    private SchemaGenerator generator(Class<?> root, boolean request) {
+        boolean creates = root.getSimpleName().matches("Create.*Request");
         var config = new SchemaGeneratorConfigBuilder(SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
                 .with(Option.INLINE_ALL_SCHEMAS, Option.MAP_VALUES_AS_ADDITIONAL_PROPERTIES)
                 .without(Option.SCHEMA_VERSION_INDICATOR, Option.FLATTENED_OPTIONALS);
@@ -139,7 +152,7 @@ public final class RecordSchemas {
                 .withPropertySorter((_, _) -> 0)
                 .withCustomDefinitionProvider((type, _) -> special(type, root));
         config.forFields()
-                .withIgnoreCheck(field -> field.getRawMember().getDeclaringClass() != root
+                .withIgnoreCheck(field -> !request
                         && field.getAnnotation(Setting.class) != null
                         && field.getAnnotation(Setting.class).writeOnly())
                 .withPropertyNameOverrideResolver(field -> Optional.ofNullable(field.getAnnotation(JsonProperty.class))
@@ -151,7 +164,7 @@ public final class RecordSchemas {
                 .withNullableCheck(field ->
                         !field.isFakeContainerItemScope() && isA(field, Optional.class) && !isOmittedIfEmpty(field))
                 .withRequiredCheck(field -> isRequired(field, request))
-                .withInstanceAttributeOverride((schema, field, _) -> annotate(schema, field));
+                .withInstanceAttributeOverride((schema, field, _) -> annotate(schema, field, creates));
         return new SchemaGenerator(config.build());
     }
 
@@ -177,6 +190,7 @@ public final class RecordSchemas {
         return request
                 ? !isA(field, Optional.class)
                         && !isA(field, Map.class)
+                        && field.getAnnotation(Setting.class) == null
                         && !field.getRawMember().getDeclaringClass().isAnnotationPresent(MergePatch.class)
                 : !isOmittedIfEmpty(field);
     }
@@ -192,7 +206,7 @@ public final class RecordSchemas {
         return field.getRawMember().getType() == type;
     }
 
-    private static void annotate(ObjectNode schema, FieldScope field) {
+    private static void annotate(ObjectNode schema, FieldScope field, boolean creates) {
         if (field.isFakeContainerItemScope()) {
             return;
         }
@@ -208,6 +222,12 @@ public final class RecordSchemas {
             schema.put("maxItems", most.value());
         }
         Setting setting = field.getAnnotation(Setting.class);
+        if (creates
+                && setting != null
+                && !setting.byDefault().isEmpty()
+                && !setting.byDefault().equals("{}")) {
+            schema.set("default", Json.readTree(Json.utf8(setting.byDefault())));
+        }
         if (setting != null && setting.min() != Long.MIN_VALUE) {
             schema.put("minimum", setting.min());
         }
@@ -223,7 +243,7 @@ public final class RecordSchemas {
             case SECONDS -> " In seconds.";
             case MINUTES -> " In minutes.";
             case TRAFFIC, CAPACITY -> " In bytes.";
-            case CORES -> " In thousandths of a core.";
+            case CORES -> " In thousandths.";
             case PLAIN, DATE, FILE -> setting.refersTo().length == 0 ? "" : " By id; a request may give names.";
         };
     }
@@ -262,10 +282,11 @@ public final class RecordSchemas {
         for (var property : schema.path("properties").properties()) {
             JsonNode value = property.getValue();
             if (value.has(UNWRAPPED)) {
-                JsonNode inner = value.has("properties")
-                        ? value
-                        : Objects.requireNonNull(
-                                schemas.get(value.path(UNWRAPPED).asString()));
+                // A part whose fields are all write-only has no properties in a view.
+                JsonNode inner = value.has("$ref") || value.has("allOf")
+                        ? Objects.requireNonNull(
+                                schemas.get(value.path(UNWRAPPED).asString()))
+                        : value;
                 inner.path("properties").forEachEntry(properties::putIfAbsent);
                 required.removeIf(name -> name.asString().equals(property.getKey()));
                 required.addAll(inner.path("required").values());

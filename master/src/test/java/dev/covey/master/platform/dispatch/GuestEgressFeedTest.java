@@ -70,7 +70,7 @@ final class GuestEgressFeedTest {
     @Test
     void aLoadBalancersPortOpensOnlyWhenItsWorkerHasBoundIt() {
         ElasticSpec.ListenerSpec listener = ElasticFixture.specOf(INSTANCE).listener();
-        int port = listener.port().orElseThrow();
+        int port = listener.port();
         bench.seed
                 .create("a", INSTANCE)
                 .create("b", new LoadBalancerSpec("web", "w2", listener, List.of(), List.of(), ""));

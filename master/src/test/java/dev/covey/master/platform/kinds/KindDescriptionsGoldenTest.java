@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.platform.api.RecordSchemas;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.MasterApi;
@@ -54,6 +55,10 @@ final class KindDescriptionsGoldenTest {
             }
         }
         check("index.txt", index.toString());
+        // The commands of elastic clusters are written by hand, and only their options are derived.
+        var elastic = new KindDescription(
+                "", List.of(), options(SettingField.of(ElasticSettings.class), ""), List.of(), List.of(), List.of());
+        check("cluster.json", text(Json.tree(elastic)));
     }
 
     /** A misspelled field would only leave its column empty. */
@@ -125,7 +130,7 @@ final class KindDescriptionsGoldenTest {
         KindDescription declared = kind.description();
         List<Column> columns = new ArrayList<>(declared.columns());
         List<Option> options = new ArrayList<>();
-        kind.settings().ifPresent(settings -> addSettings(settings, options, columns));
+        kind.settings().ifPresent(settings -> addSettings(SettingField.of(settings), kind.view(), options, columns));
         List<String> withOptions = declared.verbs().stream()
                 .map(Verb::name)
                 .filter(verb -> fields(kind, verb).anyMatch(field -> field.isAnnotationPresent(RequestOption.class)))
@@ -191,7 +196,7 @@ final class KindDescriptionsGoldenTest {
             case "String" -> "string";
             case "Boolean" -> "boolean";
             case "Integer", "Long", "long" -> "integer";
-            case "List<String>", "List<dev.covey.model.cluster.nodes.NodePurpose>" -> "csv";
+            case "List<String>" -> "csv";
             default -> throw new IllegalArgumentException("No option can set " + field);
         };
         return new Option(
@@ -206,47 +211,58 @@ final class KindDescriptionsGoldenTest {
                 verb);
     }
 
-    /** A setting without a column gets one in {@code show}. */
-    private static void addSettings(Class<?> settings, List<Option> options, List<Column> columns) {
-        JsonNode request = new RecordSchemas().settingsRequest(settings, true);
+    /** A setting that the view has and that lacks a column gets one in {@code show}. */
+    private static void addSettings(
+            List<SettingField> settings, Class<?> view, List<Option> options, List<Column> columns) {
         options.addAll(List.of(NAME, labels("")));
-        for (RecordComponent field : settings.getRecordComponents()) {
-            Setting setting = field.getAnnotation(Setting.class);
-            options.add(option(field, setting, request));
-            if (setting.refersTo().length == 0
+        options.addAll(options(settings, ""));
+        for (SettingField field : settings) {
+            Setting setting = field.setting();
+            if (field.target().isEmpty()
                     && !setting.writeOnly()
+                    && !setting.option().equals(Setting.NO_OPTION)
+                    && has(view, field.name())
                     && columns.stream()
                             .flatMap(KindDescriptionsGoldenTest::paths)
-                            .noneMatch(field.getName()::equals)) {
-                String words = words(field, " ");
+                            .noneMatch(path -> path.matches(field.name() + "(Name)?"))) {
+                String words = words(field.component(), " ");
                 columns.add(Column.of(
                                 words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1),
-                                field.getName(),
+                                field.name(),
                                 setting.format())
                         .detail());
             }
         }
     }
 
-    private static Option option(RecordComponent field, Setting setting, JsonNode request) {
-        JsonNode schema = request.path("properties").path(field.getName());
-        JsonNode type = schema.path("type");
-        String typeName = (type.isArray() ? type.path(0) : type).asString();
+    private static List<Option> options(List<SettingField> settings, String prefix) {
+        return settings.stream()
+                .filter(field -> !field.setting().option().equals(Setting.NO_OPTION))
+                .flatMap(field -> field.nested().isEmpty()
+                        ? Stream.of(option(field, prefix))
+                        : options(field.nested(), field.name() + ".").stream())
+                .toList();
+    }
+
+    private static Option option(SettingField field, String prefix) {
+        Setting setting = field.setting();
+        RecordComponent component = field.component();
+        JsonNode schema = new RecordSchemas().schema(field);
+        String type = schema.path("type").asString();
+        String description = RecordSchemas.describe(component.getDeclaringRecord(), component.getName())
+                .orElseThrow();
+        boolean hasDefault =
+                !setting.byDefault().isEmpty() || !setting.optionDefault().isEmpty() || setting.computed();
         return new Option(
-                setting.option().isEmpty() ? "--" + words(field, "-") : setting.option(),
-                field.getName(),
+                setting.option().isEmpty() ? "--" + words(component, "-") : setting.option(),
+                prefix + field.name(),
                 label(setting, schema),
-                RecordSchemas.describe(field.getDeclaringRecord(), field.getName())
-                                .orElseThrow()
-                        + hint(setting, schema),
-                // Only names may contain a comma.
-                typeName.equals("array") && setting.refersTo().length == 0 ? "csv" : typeName,
+                description + (setting.optionHelp().isEmpty() ? hint(field, schema) : " " + setting.optionHelp()),
+                // Names may contain a comma.
+                type.equals("array") && field.target().isEmpty() && !setting.itemsHaveCommas() ? "csv" : type,
                 setting.format(),
                 setting.optionDefault(),
-                setting.optionDefault().isEmpty()
-                        && request.path("required")
-                                .valueStream()
-                                .anyMatch(name -> name.asString().equals(field.getName())),
+                !hasDefault && component.getType() != Optional.class,
                 setting.fixed() ? KindWrite.CREATE : "");
     }
 
@@ -274,11 +290,13 @@ final class KindDescriptionsGoldenTest {
         };
     }
 
-    private static String hint(Setting setting, JsonNode schema) {
+    private static String hint(SettingField field, JsonNode schema) {
+        Setting setting = field.setting();
+        JsonNode byDefault = setting.computed() ? Json.object() : field.byDefault();
         if (schema.has("enum")) {
             return schema.path("enum")
                     .valueStream()
-                    .map(word -> word.asString() + (word.equals(schema.path("default")) ? " (default)" : ""))
+                    .map(word -> word.asString() + (word.equals(byDefault) ? " (default)" : ""))
                     .collect(Collectors.joining(" or ", " Either ", "."));
         }
         return switch (setting.format()) {
@@ -288,8 +306,14 @@ final class KindDescriptionsGoldenTest {
             case SECONDS, MINUTES -> " Such as 10m.";
             case DATE -> " A date, a duration such as 30d, or 'never'.";
             case FILE -> " It is read from this file.";
-            case PLAIN -> schema.has("items") ? " Repeatable; '' for none." : "";
+            case PLAIN -> schema.has("items") ? " Repeatable; '' for none." : usualValue(byDefault);
         };
+    }
+
+    /** Names a default that is more than nothing: not empty, 0 or off. */
+    private static String usualValue(JsonNode byDefault) {
+        String value = byDefault.asString("");
+        return value.matches("|0|false") ? "" : " Defaults to %s.".formatted(value.equals("true") ? "on" : value);
     }
 
     private static String words(RecordComponent field, String separator) {

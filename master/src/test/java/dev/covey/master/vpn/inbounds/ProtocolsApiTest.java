@@ -121,7 +121,7 @@ final class ProtocolsApiTest {
         assertThat(spec("a (grpc)").port()).isEqualTo(443);
         assertThat(spec("a (shadowsocks)").port()).isNotEqualTo(443);
         assertThat(spec("a (shadowsocks)").hops()).hasSize(1);
-        assertThat(spec("b (ws)").settings().serverNames()).containsExactly("exit.example.org");
+        assertThat(spec("b (ws)").settings().tls().serverNames()).containsExactly("exit.example.org");
     }
 
     @Test

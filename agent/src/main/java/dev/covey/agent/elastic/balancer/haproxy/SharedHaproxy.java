@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs the HAProxy that serves all sites of a worker on the shared ports. A change of any site reloads HAProxy. The
- * previous process keeps serving its open connections until they end. Blocks; for one thread, except {@link
- * #balancers}.
+ * previous process keeps serving its open connections until they end. Blocks; for one thread, except
+ * {@link #balancers}.
  */
 final class SharedHaproxy {
 

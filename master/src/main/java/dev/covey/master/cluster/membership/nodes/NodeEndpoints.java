@@ -2,15 +2,12 @@ package dev.covey.master.cluster.membership.nodes;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
-import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.DeleteNode;
-import dev.covey.master.cluster.membership.NodeInput;
-import dev.covey.master.cluster.membership.NodeInputParser;
+import dev.covey.master.cluster.membership.NodeMapping;
 import dev.covey.master.cluster.membership.NodeView;
 import dev.covey.master.cluster.membership.join.SshConnectHandler;
 import dev.covey.master.cluster.membership.masters.LeadershipTransferHandler;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
-import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.cluster.workloads.WorkloadView;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
@@ -22,34 +19,21 @@ import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.ResourceList;
-import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.kinds.KindEndpoints;
-import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
-import dev.covey.model.Resource;
-import dev.covey.model.ShellWords;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.nodes.NodePurpose;
-import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** REST endpoints for nodes, the machines of the cluster. */
@@ -145,7 +129,7 @@ public final class NodeEndpoints {
     private ResourceKind<NodeSpec, NodeStatus> declare() {
         return ResourceKind.of(CoreKinds.NODE, NodeView.class, NodeView::of)
                 .live()
-                .write("update", "Updates a node.", UpdateNodeRequest.class, this::update)
+                .updates(new NodeMapping(workloads).rules())
                 .write(
                         new Verb(
                                 "drain",
@@ -174,6 +158,8 @@ public final class NodeEndpoints {
                         Column.of("Availability", "availability"),
                         Column.text("Roles", "{roles}[ ({active:active master/})][, {voter:votes/}]"),
                         Column.of("Purposes", "purposes").detail(),
+                        Column.of("Stands in after", "standInSeconds", ValueFormat.SECONDS)
+                                .detail(),
                         Column.of("Zone", "zone"),
                         Column.of("Address", "publicAddress"),
                         Column.of("Links", "links", "link{number} {address}"),
@@ -213,68 +199,7 @@ public final class NodeEndpoints {
     }
 
     private Function<WriteRequest, Command> set(NodeSpec.Availability availability) {
-        return write -> change(write.target(), NodeInput.of(availability));
-    }
-
-    /** Returns a change whose plan says what happens to the workloads, if it takes the node out of service. */
-    private Command change(String node, NodeInput input) {
-        Command change = new ChangeNode(node, input, workloads);
-        if (input.availability().orElse(NodeSpec.Availability.ACTIVE) == NodeSpec.Availability.ACTIVE) {
-            return change;
-        }
-        return new KindCommand(change.kind(), change.verb(), context -> {
-            CommandPlan plan = change.plan(context);
-            return plan.withEffects(workloads.describe(
-                    context.resources(), List.of(plan.subject().id()), WorkloadOutcomes::drain));
-        });
-    }
-
-    private Command update(WriteRequest write) {
-        var body = write.body(UpdateNodeRequest.class);
-        NodeInput input = new NodeInput(
-                body.name(),
-                body.zone(),
-                body.links().map(NodeInputParser::links),
-                body.publicAddress(),
-                body.coefficientMilli(),
-                body.availability(),
-                body.standInSeconds(),
-                body.purposes().map(NodePurpose::checked),
-                new LabelPatch(body.labels()));
-        Optional<String> role = body.role();
-        role.ifPresent(roleNames -> keepsRole(write.target(), roleNames));
-        return change(write.target(), input);
-    }
-
-    /** Rejects role changes, which go through {@link MasterRoleEndpoints}. */
-    private void keepsRole(String target, String roleNames) {
-        Resource<NodeSpec, NodeStatus> node = executor.reader().local().find(CoreKinds.NODE, target);
-        Set<NodeRole> roles = NodeInputParser.roles(Optional.of(roleNames));
-        if (!roles.equals(node.spec().roles())) {
-            String name = node.name();
-            throw CommandPreconditions.conflict(
-                    "role_fixed",
-                    "Cannot change the role of node '%s' from %s to %s with an update."
-                                    .formatted(
-                                            name,
-                                            NodeInputParser.roleNames(
-                                                    node.spec().roles()),
-                                            NodeInputParser.roleNames(roles))
-                            + way(name, node.spec().roles(), roles));
-        }
-    }
-
-    private static String way(String node, Set<NodeRole> from, Set<NodeRole> to) {
-        String name = ShellWords.lastArgument(node);
-        if (to.equals(Set.of(NodeRole.MASTER, NodeRole.WORKER)) && !from.contains(NodeRole.WITNESS)) {
-            return " Use 'covey master add %s'.".formatted(name);
-        }
-        if (to.equals(Set.of(NodeRole.WORKER)) && from.contains(NodeRole.MASTER)) {
-            return " Use 'covey master remove %s'.".formatted(name);
-        }
-        return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
-                + " again with a join string from 'covey join-info --role %s'."
-                        .formatted(NodeInputParser.roleNames(to));
+        return write -> new NodeMapping(workloads).setAvailability(write.target(), availability);
     }
 
     private ApiResponse delete(ApiCall call) {
@@ -298,50 +223,4 @@ public final class NodeEndpoints {
                 ? executor.accept(call, response.after(new DeleteNode(node, call.ifMatch(), true, workloads)))
                 : executor.finish(call, new DeleteNode(node, call.ifMatch(), workloads));
     }
-
-    /**
-     * The request to update the node.
-     *
-     * @param name A new name.
-     * @param zone Its failure domain; empty for none.
-     * @param links The addresses at which other nodes reach it.
-     * @param publicAddress The address that VPN users connect to.
-     * @param coefficientMilli Weight of its traffic in thousandths: 2000 counts it twice.
-     * @param availability Whether it takes users and instances.
-     * @param standInSeconds 10 or more: how long another master must be lost before this worker takes its place. 0:
-     *     never.
-     * @param purposes What it may be given as a worker. One that is in use cannot be removed.
-     * @param labels Labels to set; null removes one.
-     * @param role Must be its present role; other operations change that.
-     */
-    record UpdateNodeRequest(
-            Optional<String> name,
-            @RequestOption(label = "ZONE") Optional<String> zone,
-            Optional<List<NodeInputParser.NodeLinkRequest>> links,
-            @RequestOption(label = "HOST") Optional<String> publicAddress,
-
-            @RequestOption(
-                    name = "--coefficient",
-                    format = ValueFormat.CORES,
-                    description = "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at all.")
-            @IntRange(min = 0, max = 1_000_000)
-            Optional<Integer> coefficientMilli,
-
-            Optional<NodeSpec.Availability> availability,
-
-            @RequestOption(
-                    name = "--stand-in",
-                    format = ValueFormat.SECONDS,
-                    description = "Promote this worker when a master has been lost for this long, such as 10m."
-                            + " 0s turns it off.")
-            @IntRange(min = 0, max = NodeSpec.MAX_STAND_IN)
-            Optional<Integer> standInSeconds,
-
-            @RequestOption(
-                    label = "LIST",
-                    description = "What this worker may be given: any of vpn,instances,balancer.")
-            Optional<List<NodePurpose>> purposes,
-
-            Map<String, Optional<String>> labels,
-            @RequestOption(label = "ROLE") Optional<String> role) {}
 }

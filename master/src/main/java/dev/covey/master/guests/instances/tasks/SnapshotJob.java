@@ -86,7 +86,7 @@ public record SnapshotJob(ImageReceiver receiver, Consumer<Duration> pause) impl
             return;
         }
         String id = instance.spec().owner().orElseThrow().cluster();
-        Duration bound = DRAIN_MARGIN.plusSeconds(cluster.get().listener().drainSeconds());
+        Duration bound = DRAIN_MARGIN.plus(cluster.get().listener().drainTimeout());
         for (long left = bound.dividedBy(POLL_INTERVAL); left > 0; left--) {
             context.step();
             if (ElasticState.of(context.resources().view(), id)

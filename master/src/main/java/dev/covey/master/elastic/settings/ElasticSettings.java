@@ -1,0 +1,226 @@
+package dev.covey.master.elastic.settings;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.guests.images.ImageChecks;
+import dev.covey.master.guests.secrets.SecretBindings;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.SettingsPatcher;
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.Setting;
+import dev.covey.model.elastic.BackendPolicy;
+import dev.covey.model.elastic.ClientPolicy;
+import dev.covey.model.elastic.CloudSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.elastic.RolloutPolicy;
+import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.runtime.resource.Resources;
+import java.util.Optional;
+import java.util.OptionalInt;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The settings of an elastic cluster. The API's requests and the command line's options are derived from this record
+ * and its parts. Most parts are stored and shown as they are, so a new field in one of them needs no further code.
+ *
+ * @param rollout How instances are replaced after a change, unless a roll-out has settings of its own.
+ * @param rebalance Whether instances are moved to keep them spread over zones and workers.
+ * @param dnsName A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.
+ */
+public record ElasticSettings(
+        @JsonUnwrapped InstanceTemplate template,
+        @JsonUnwrapped ScalingPolicy scale,
+        @JsonUnwrapped ElasticSpec.ListenerSpec listener,
+        @JsonUnwrapped LifecyclePolicy lifecycle,
+        @Setting(byDefault = "{}") RolloutPolicy rollout,
+        @Setting(byDefault = "true") boolean rebalance,
+        @Setting(byDefault = "\"\"", label = "NAME") String dnsName,
+        @JsonUnwrapped BastionSettings bastion,
+        @JsonUnwrapped ElasticVpnSettings vpn) {
+    /** Creates and patches these settings. */
+    public static final SettingsPatcher<ElasticSettings> PATCHER = new SettingsPatcher<>(ElasticSettings.class);
+    /**
+     * The SSH bastion of the instances' network.
+     *
+     * @param createBastion Whether the network gets an SSH bastion.
+     * @param bastionImage The bastion's image, which needs OpenSSH; empty for the cluster's image.
+     * @param bastionPort The worker's port for the bastion; 0 for a free port.
+     */
+    public record BastionSettings(
+            @Setting(byDefault = "false", option = "--bastion")
+            boolean createBastion,
+
+            @Setting(byDefault = "\"\"", label = "IMAGE") String bastionImage,
+
+            @Setting(byDefault = "0", min = 0, max = 65535, label = "PORT")
+            int bastionPort) {
+        /** Returns the settings of an existing cluster. */
+        public static BastionSettings of(ElasticSpec spec) {
+            return spec.bastion()
+                    .map(each ->
+                            new BastionSettings(true, each.image(), each.port().orElse(0)))
+                    .orElse(new BastionSettings(false, "", 0));
+        }
+    }
+    /**
+     * The inbounds of a cluster whose instances are VPN workers.
+     *
+     * @param vpnRoute The route in which each instance, as a worker, gets an inbound; empty for none.
+     * @param masquerade The site that these inbounds masquerade as.
+     * @param blockTorrents Whether these inbounds block BitTorrent.
+     */
+    public record ElasticVpnSettings(
+            @Setting(byDefault = "\"\"", label = "ROUTE") String vpnRoute,
+
+            @Setting(byDefault = "\"\"", label = "HOST[:PORT]")
+            String masquerade,
+
+            @Setting(byDefault = "false") boolean blockTorrents) {
+        /** Returns the settings of an existing cluster. */
+        public static ElasticVpnSettings of(ElasticSpec spec) {
+            return spec.vpn()
+                    .map(each -> new ElasticVpnSettings(each.route(), each.masquerade(), each.blockTorrents()))
+                    .orElse(new ElasticVpnSettings("", "", false));
+        }
+    }
+
+    /** Returns the settings of an existing cluster. */
+    public static ElasticSettings of(ElasticSpec spec) {
+        return new ElasticSettings(
+                InstanceTemplate.of(spec),
+                spec.scale(),
+                spec.listener(),
+                spec.lifecycle(),
+                spec.defaultRollout(),
+                spec.rebalance(),
+                spec.dnsName(),
+                BastionSettings.of(spec),
+                ElasticVpnSettings.of(spec));
+    }
+
+    /** Applies a merge patch. Setting the roll-out's mode resets its canary count. */
+    public ElasticSettings patched(ObjectNode patch, Resources resources) {
+        ObjectNode complete = patch.deepCopy();
+        if (complete.get("rollout") instanceof ObjectNode pace && pace.has("mode") && !pace.has("canary")) {
+            pace.put("canary", 0);
+        }
+        return PATCHER.patch(this, complete, resources);
+    }
+
+    /**
+     * Converts the settings to a specification, or refuses them.
+     *
+     * @param before the previous specification, whose version is kept if the instance template is unchanged
+     * @param base the template whose secret values the settings change
+     * @param row the cluster's row, for which secret values are sealed
+     */
+    public ElasticSpec spec(
+            Optional<ElasticSpec> before,
+            Optional<InstanceSpec> base,
+            Resources resources,
+            String row,
+            StoreSealer seals) {
+        requireWorkerBalancers();
+        InstanceSpec asked = template.cloud().isEmpty()
+                ? template.onWorkers(base.filter(each -> !each.runsInCloud()), servesVpn(), resources, row, seals)
+                : inCloud(before, resources, row, seals);
+        // A new template gets the present values of its secrets, also of those that were rolled back.
+        InstanceSpec member = before.map(ElasticSpec::member).equals(Optional.of(asked))
+                ? asked
+                : SecretBindings.current(resources, asked);
+        int version = before.map(old -> old.version() + (old.member().equals(member) ? 0 : 1))
+                .orElse(1);
+        return new ElasticSpec(
+                member,
+                version,
+                scale,
+                listener,
+                rollout,
+                dnsName,
+                bastionSpec(resources, member),
+                vpnSpec(resources),
+                lifecycle,
+                Optional.empty(),
+                rebalance);
+    }
+
+    boolean servesVpn() {
+        return !vpn.vpnRoute().isEmpty();
+    }
+
+    /** Refuses the settings of load balancers on workers for a cluster that has no such load balancers. */
+    private void requireWorkerBalancers() {
+        if (template.cloud().isEmpty() && !servesVpn()) {
+            return;
+        }
+        String field = template.cloud().isEmpty() ? "vpnRoute" : "cloud";
+        FieldChecks.require(
+                listener.clients().equals(ClientPolicy.DEFAULT),
+                field,
+                "cannot be combined with a request, response or idle timeout, a connection limit per client or trusted"
+                        + " proxies, which apply to load balancers on workers.");
+        FieldChecks.require(
+                listener.backend().equals(BackendPolicy.DEFAULT)
+                        && listener.floatingAddress().isEmpty(),
+                field,
+                "cannot be combined with a floating address, sticky sessions, the PROXY protocol or health check"
+                        + " settings other than the path, which apply to load balancers on workers.");
+    }
+
+    private InstanceSpec inCloud(Optional<ElasticSpec> before, Resources resources, String row, StoreSealer seals) {
+        LaunchSettings old = before.map(spec -> spec.member().setting()).orElse(LaunchSettings.NONE);
+        Optional<SealedSecret> userData = template.launch().sealedUserData(old, row, seals);
+        FieldChecks.require(
+                scale.maxSize() == scale.minSize() || scale.metric() != ScalingPolicy.Metric.REQUESTS,
+                "scaleBy",
+                "must be cpu or connections:N in a cloud, whose load balancer does not count requests.");
+        FieldChecks.require(
+                !servesVpn() || userData.isEmpty(),
+                "userData",
+                "cannot be set for a cloud cluster that serves a VPN route.");
+        return template.inCloud(userData, CpuReportingPolicy.choose(this, userData, before), resources);
+    }
+
+    private Optional<ElasticSpec.Vpn> vpnSpec(Resources resources) {
+        if (!servesVpn()) {
+            return Optional.empty();
+        }
+        FieldChecks.require(
+                scale.metric() == ScalingPolicy.Metric.CPU,
+                "scaleBy",
+                "must be cpu for a cluster that serves a VPN route.");
+        FieldChecks.require(
+                template.launch().command().isEmpty(),
+                "command",
+                "cannot be set for a cluster that serves a VPN route.");
+        OutboundPolicy.checkField("masquerade", vpn.masquerade());
+        String route = resources.find(VpnKinds.ROUTE, vpn.vpnRoute()).id();
+        return Optional.of(new ElasticSpec.Vpn(route, vpn.masquerade(), vpn.blockTorrents()));
+    }
+
+    private Optional<ElasticSpec.Bastion> bastionSpec(Resources resources, InstanceSpec member) {
+        if (!bastion.createBastion()) {
+            return Optional.empty();
+        }
+        String image = bastion.bastionImage().isEmpty() ? member.image() : bastion.bastionImage();
+        if (member.runsInCloud()) {
+            CloudSpec cloud = resources
+                    .require(ElasticKinds.CLOUD, member.setting().cloud())
+                    .spec();
+            FieldChecks.require(
+                    !cloud.publicNetwork().isEmpty(),
+                    "createBastion",
+                    "cannot be used in a cloud that was added without a public network.");
+        } else {
+            image = ImageChecks.requireComplete(resources, image).id();
+        }
+        int port = bastion.bastionPort();
+        return Optional.of(new ElasticSpec.Bastion(image, port == 0 ? OptionalInt.empty() : OptionalInt.of(port)));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.covey.master.elastic.settings;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
+import dev.covey.master.guests.images.ImageChecks;
+import dev.covey.master.guests.instances.LaunchInput;
+import dev.covey.master.guests.secrets.SealedEnvironment;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.Setting;
+import dev.covey.model.elastic.CloudSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.CloudServerSpec;
+import dev.covey.model.guests.ContainerPrivileges;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The settings from which the instances of an elastic cluster are made.
+ *
+ * @param cloud Name or id of the cloud to run in; empty for the cluster's own workers.
+ * @param image The image of each instance, by name or id.
+ * @param flavor The flavor (processors, memory and disk) of each instance, by name or id.
+ * @param zone Only workers of this zone run the instances; empty for any zone.
+ * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
+ */
+public record InstanceTemplate(
+        @Setting(byDefault = "\"\"", option = Setting.NO_OPTION)
+        String cloud,
+
+        @Setting(option = Setting.NO_OPTION) String image,
+        @Setting(label = "FLAVOR") String flavor,
+        @JsonUnwrapped LaunchInput launch,
+        @Setting(byDefault = "\"\"", label = "ZONE") String zone,
+
+        @Setting(byDefault = "" + SHUTDOWN_SECONDS, option = "--shutdown-timeout", label = "SECONDS")
+        int shutdownSeconds) {
+    /** The default time between SIGTERM and SIGKILL, as in Docker. */
+    static final int SHUTDOWN_SECONDS = 10;
+
+    /** Returns the template of an existing cluster. */
+    public static InstanceTemplate of(ElasticSpec spec) {
+        InstanceSpec member = spec.member();
+        LaunchInput launch = LaunchInput.of(member);
+        return new InstanceTemplate(
+                member.setting().cloud(),
+                member.image(),
+                member.flavor(),
+                spec.vpn().isPresent() ? launch.withCommand(List.of()) : launch,
+                member.onWorker().map(each -> each.placement().zone()).orElse(""),
+                member.onWorker().map(each -> each.options().shutdownSeconds()).orElse(SHUTDOWN_SECONDS));
+    }
+
+    /** Returns the specification of a container. Its secret values are sealed for the cluster's row. */
+    InstanceSpec onWorkers(
+            Optional<InstanceSpec> before, boolean servesVpn, Resources resources, String row, StoreSealer seals) {
+        var environment = before.flatMap(InstanceSpec::onWorker)
+                .map(WorkerInstanceSpec::environment)
+                .orElse(Map.of());
+        var member = new WorkerInstanceSpec(
+                ImageChecks.requireComplete(resources, image).id(),
+                resources.find(GuestKinds.FLAVOR, flavor).id(),
+                true,
+                servesVpn ? ElasticWorkerSetup.COMMAND : launch.command(),
+                SealedEnvironment.changed(environment, launch.environment(), row, seals),
+                List.of(),
+                new InstanceSpec.Placement("", zone, "", ""),
+                InstanceClass.REPLICA,
+                launch.onWorker(before.map(InstanceSpec::setting).orElse(LaunchSettings.NONE), resources, row, seals));
+        return member.with(member.options().withShutdownSeconds(shutdownSeconds));
+    }
+
+    /** Returns the specification of a cloud server. The image, flavor, network and keypair are the cloud's own. */
+    InstanceSpec inCloud(Optional<SealedSecret> userData, LaunchSettings.CpuReporting reporting, Resources resources) {
+        Resource<CloudSpec, NoStatus> where = resources.find(ElasticKinds.CLOUD, cloud);
+        String useUserData = "cannot be set in a cloud. Use user data instead.";
+        FieldChecks.require(launch.command().isEmpty(), "command", useUserData);
+        FieldChecks.require(
+                launch.environment().values().stream().noneMatch(Optional::isPresent), "environment", useUserData);
+        FieldChecks.require(launch.secrets().values().stream().noneMatch(Optional::isPresent), "secrets", useUserData);
+        String notInCloud = "cannot be set in a cloud.";
+        FieldChecks.require(zone.isEmpty(), "zone", notInCloud);
+        FieldChecks.require(shutdownSeconds == SHUTDOWN_SECONDS, "shutdownSeconds", notInCloud);
+        FieldChecks.require(launch.privileges().capabilities().isEmpty(), "capabilities", notInCloud);
+        FieldChecks.require(launch.privileges().equals(ContainerPrivileges.DEFAULT), "maxProcesses", notInCloud);
+        String network = launch.backendNetwork().isEmpty() ? where.spec().network() : launch.backendNetwork();
+        return new CloudServerSpec(
+                image,
+                flavor,
+                new LaunchSettings(
+                        where.id(), network, "", launch.keypair(), userData, ContainerPrivileges.DEFAULT, reporting));
+    }
+}

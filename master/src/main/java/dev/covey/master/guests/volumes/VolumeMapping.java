@@ -1,0 +1,120 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.guests.images.ImageChecks;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.VolumeRoom;
+import dev.covey.master.platform.kinds.SettingsMapping;
+import dev.covey.master.platform.kinds.SettingsWrite;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Optional;
+
+/** Creates a volume from its settings, grows it, and changes its replication. */
+final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings> {
+    private static final int DEFAULT_MINUTES = 15;
+
+    @Override
+    public VolumeSettings read(VolumeSpec spec, Resources resources) {
+        Optional<VolumeSpec.Replication> replication = spec.replication();
+        return new VolumeSettings(
+                spec.bytes(),
+                spec.pool(),
+                spec.origin().node(),
+                spec.origin().image(),
+                replication.map(VolumeSpec.Replication::node).orElse(""),
+                replication.map(VolumeSpec.Replication::everyMinutes),
+                replication.flatMap(VolumeSpec.Replication::maxLossMinutes));
+    }
+
+    @Override
+    public VolumeSpec create(VolumeSettings settings, SettingsWrite write) {
+        Resources resources = write.resources();
+        if (!settings.image().isEmpty()) {
+            var image = ImageChecks.requireComplete(resources, settings.image());
+            FieldChecks.that(image.spec().layout().isDisk(), "image", "a qcow2 or raw image", image.name());
+        }
+        Optional<PoolSpec> pool =
+                resources.get(GuestKinds.POOL, settings.pool()).map(Resource::spec);
+        String node = settings.node().isEmpty() ? "" : workerWith(resources, pool, settings.node());
+        VolumeSpec spec =
+                VolumeSpec.of(settings.bytes(), settings.pool(), new VolumeSpec.Origin(node, settings.image(), ""));
+        VolumeRoom.require(resources, spec, node, spec.bytes());
+        var volume =
+                PlacedVolume.of(resources, new Resource<>(GuestKinds.VOLUME, write.meta(), spec, Optional.empty(), 0));
+        return spec.withReplication(replication(volume, settings, write));
+    }
+
+    @Override
+    public VolumeSpec update(VolumeSpec old, VolumeSettings before, VolumeSettings after, SettingsWrite write) {
+        PlacedVolume volume = PlacedVolume.find(write.resources(), write.meta().id());
+        VolumeSpec grown = write.gives("bytes") ? VolumeRoom.grown(write.resources(), volume, after.bytes()) : old;
+        VolumeSpec next = grown.withReplication(replication(volume, after, write));
+        if (write.changes(volume.resource(), next)) {
+            VolumeChecks.requireNotMigrating(write.resources(), volume, write.builder());
+        }
+        return next;
+    }
+
+    @Override
+    public List<String> auditFacts(VolumeSpec spec, Resources resources) {
+        return List.of(spec.bytes() + " bytes");
+    }
+
+    private static Optional<VolumeSpec.Replication> replication(
+            PlacedVolume volume, VolumeSettings settings, SettingsWrite write) {
+        boolean namesNode = write.gives("replicateTo");
+        if (settings.replicateTo().isEmpty()) {
+            FieldChecks.require(
+                    namesNode
+                            || (settings.replicateEveryMinutes().isEmpty()
+                                    && settings.maxDataLossMinutes().isEmpty()),
+                    "replicateTo",
+                    "is required with an interval or a limit on data loss.");
+            return Optional.empty();
+        }
+        return Optional.of(new VolumeSpec.Replication(
+                namesNode ? replicaNode(write.resources(), volume, settings.replicateTo()) : settings.replicateTo(),
+                settings.replicateEveryMinutes().orElse(DEFAULT_MINUTES),
+                settings.maxDataLossMinutes()));
+    }
+
+    private static String replicaNode(Resources resources, PlacedVolume volume, String id) {
+        FieldChecks.require(
+                !volume.isShared(),
+                "replicateTo",
+                "cannot be set, because all workers of a shared pool see the volume.");
+        FieldChecks.require(
+                !volume.location().node().isEmpty(), "replicateTo", "cannot be set until the volume has a worker.");
+        String node = workerWith(resources, volume.pool(), id);
+        FieldChecks.that(
+                !node.equals(volume.location().node()),
+                "replicateTo",
+                "a worker other than the volume's own",
+                resources.find(CoreKinds.NODE, id).name());
+        if (!volume.replicaNode().equals(Optional.of(node))) {
+            VolumeRoom.require(resources, volume.spec(), node, volume.spec().bytes());
+        }
+        return node;
+    }
+
+    /** Returns the id of a worker; refuses one that lacks the pool. */
+    static String workerWith(Resources resources, Optional<PoolSpec> pool, String name) {
+        Resource<NodeSpec, NodeStatus> node = resources.find(CoreKinds.NODE, name);
+        NodePurpose.INSTANCES.require("node", node);
+        FieldChecks.that(
+                pool.map(spec -> spec.nodes().contains(node.id())).orElse(true),
+                "node",
+                "a worker that has the volume's pool",
+                node.name());
+        return node.id();
+    }
+}

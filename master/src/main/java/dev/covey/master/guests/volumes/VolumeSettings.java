@@ -1,0 +1,50 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.model.Setting;
+import dev.covey.model.ValueFormat;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeSpec;
+import java.util.Optional;
+
+/**
+ * What users set of a volume.
+ *
+ * @param bytes Its size, rounded up to a multiple of 4 MiB. It can only grow.
+ * @param pool Its storage pool; empty for the worker's data directory.
+ * @param node Its first worker; empty for the worker of the first instance that uses it.
+ * @param image A qcow2 or raw image with its initial content; empty for none.
+ * @param replicateTo The worker that keeps a replica; empty for no replication.
+ * @param replicateEveryMinutes The time between replications. Default: 15 minutes.
+ * @param maxDataLossMinutes The longest span of writes that a failover may lose without a confirmation. Default: twice
+ *     the interval.
+ */
+public record VolumeSettings(
+        @Setting(
+                option = "--size",
+                format = ValueFormat.CAPACITY,
+                optionHelp = "Such as 20G. A container needs at least 300M.")
+        long bytes,
+
+        @Setting(byDefault = "\"\"", fixed = true, refersTo = PoolSpec.class)
+        String pool,
+
+        @Setting(byDefault = "\"\"", fixed = true, refersTo = NodeSpec.class, option = "--on")
+        String node,
+
+        @Setting(byDefault = "\"\"", fixed = true, refersTo = ImageSpec.class)
+        String image,
+
+        @Setting(byDefault = "\"\"", refersTo = NodeSpec.class)
+        String replicateTo,
+
+        @Setting(option = "--every", format = ValueFormat.MINUTES, min = 1, max = VolumeSpec.Replication.MAX_MINUTES)
+        Optional<Integer> replicateEveryMinutes,
+
+        @Setting(
+                option = "--max-data-loss",
+                format = ValueFormat.MINUTES,
+                min = 0,
+                max = VolumeSpec.Replication.MAX_LOSS_MINUTES)
+        Optional<Integer> maxDataLossMinutes) {}
