@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
  * Marks a record component that users set. The API's requests, its document and the command line's options are derived
  * from it. The description is the component's {@code @param} tag, without the unit.
  *
- * <p>A record of settings can be a part of another one. With {@code @JsonUnwrapped} its fields appear among those of
+ * <p>A record of settings can be a part of another one. With {@link FlattenedFields} its fields appear among those of
  * the outer record. As a setting with the default <code>{}</code>, it is a nested object that is patched field by
  * field.
  */

@@ -1,8 +1,8 @@
 package dev.covey.model.elastic;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.Setting;
 import dev.covey.model.claims.Claim;
@@ -220,8 +220,8 @@ public record ElasticSpec(
             @Setting(byDefault = "60", min = 0, max = 3600, option = "--drain", label = "SECONDS")
             int drainSeconds,
 
-            @JsonUnwrapped ClientPolicy clients,
-            @JsonUnwrapped BackendPolicy backend,
+            @FlattenedFields ClientPolicy clients,
+            @FlattenedFields BackendPolicy backend,
             @Setting(byDefault = "\"\"", label = "IP") String floatingAddress)
             implements ElasticSpecListenerSpecBuilder.With {
 

@@ -1,17 +1,24 @@
 package dev.covey.model.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Setting;
 import dev.covey.model.StateEnum;
 import java.io.Serial;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.util.NameTransformer;
 
-/** Tells Jackson to omit empty settings, and to name states in upper camel case and other enum constants in lower. */
+/**
+ * Tells Jackson what the model's annotations mean. It also names states in upper camel case, and other enum constants
+ * in lower camel case.
+ */
 final class ModelIntrospector extends JacksonAnnotationIntrospector {
 
     @Serial
@@ -31,6 +38,11 @@ final class ModelIntrospector extends JacksonAnnotationIntrospector {
         return member.hasAnnotation(Setting.class) || member.hasAnnotation(OmitsAbsentFields.class)
                 ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_ABSENT)
                 : super.findPropertyInclusion(config, member);
+    }
+
+    @Override
+    public @Nullable NameTransformer findUnwrappingNameTransformer(MapperConfig<?> config, AnnotatedMember member) {
+        return member.hasAnnotation(FlattenedFields.class) ? NameTransformer.NOP : null;
     }
 
     static String word(Enum<?> value) {

@@ -1,8 +1,8 @@
 package dev.covey.model.vpn;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.claims.SharedPorts;
@@ -39,11 +39,11 @@ public record InboundSettings(
         String route,
 
         @Setting(computed = true, min = 1, max = 65535) int port,
-        @JsonUnwrapped ProtocolStack stack,
-        @JsonUnwrapped InboundSite site,
-        @JsonUnwrapped InboundTlsSettings tls,
-        @JsonUnwrapped InboundChain chain,
-        @JsonUnwrapped InboundBlocking blocking,
+        @FlattenedFields ProtocolStack stack,
+        @FlattenedFields InboundSite site,
+        @FlattenedFields InboundTlsSettings tls,
+        @FlattenedFields InboundChain chain,
+        @FlattenedFields InboundBlocking blocking,
         @Setting(byDefault = "[]", label = "HOST[:PORT]") List<String> advertise,
         @Setting(byDefault = "true") boolean enabled,
         @Setting(byDefault = "\"default\"") SplitMode split,
@@ -69,7 +69,7 @@ public record InboundSettings(
                 format = ValueFormat.SECONDS)
         int connectionLogSeconds,
 
-        @JsonUnwrapped InboundKeyInput keys)
+        @FlattenedFields InboundKeyInput keys)
         implements InboundSettingsBuilder.With {
 
     /** The longest retention of a connection log. */

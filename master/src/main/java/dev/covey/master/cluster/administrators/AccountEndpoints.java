@@ -1,6 +1,5 @@
 package dev.covey.master.cluster.administrators;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -16,6 +15,7 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
@@ -188,7 +188,7 @@ public record AccountEndpoints(
             String name,
             Optional<AccessRole> role,
             Optional<String> password,
-            @JsonUnwrapped QuotaRequest quota) {
+            @FlattenedFields QuotaRequest quota) {
 
         @Override
         public String toString() {
@@ -205,7 +205,7 @@ public record AccountEndpoints(
     record UpdateAdminRequest(
             Optional<String> name,
             Optional<AccessRole> role,
-            @JsonUnwrapped QuotaRequest quota) {}
+            @FlattenedFields QuotaRequest quota) {}
 
     /**
      * The request to create a token.
@@ -227,7 +227,8 @@ public record AccountEndpoints(
 
     /** Documents an administrator with a generated password. */
     record AdminWithSecretView(
-            @JsonUnwrapped AdminView admin, @OmittedIfEmpty Optional<String> password) {
+            @FlattenedFields AdminView admin,
+            @OmittedIfEmpty Optional<String> password) {
 
         @Override
         public String toString() {
@@ -237,7 +238,8 @@ public record AccountEndpoints(
 
     /** Documents a new token with its secret. */
     record TokenWithSecretView(
-            @JsonUnwrapped TokenView stored, @OmittedIfEmpty Optional<String> token) {
+            @FlattenedFields TokenView stored,
+            @OmittedIfEmpty Optional<String> token) {
 
         @Override
         public String toString() {

@@ -1,9 +1,9 @@
 package dev.covey.master.cluster.administrators;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.access.AdminSpec;
@@ -21,12 +21,12 @@ import java.util.Optional;
  * @param owned What a reseller has handed out.
  */
 public record AdminView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         AccessRole role,
         boolean mustChangePassword,
         boolean totp,
         boolean oidc,
-        @JsonUnwrapped ResellerQuota quota,
+        @FlattenedFields ResellerQuota quota,
         List<String> planNames,
         @OmittedIfEmpty Optional<OwnedUsers> owned) {
     /** Builds the view of a stored resource. */

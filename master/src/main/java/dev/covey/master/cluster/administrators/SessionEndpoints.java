@@ -1,7 +1,6 @@
 package dev.covey.master.cluster.administrators;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -15,6 +14,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -190,7 +190,7 @@ public final class SessionEndpoints {
      *
      * @param timeZone The cluster's time zone.
      */
-    record ResellerView(@JsonUnwrapped ResellerQuota quota, OwnedUsers owned, String timeZone) {}
+    record ResellerView(@FlattenedFields ResellerQuota quota, OwnedUsers owned, String timeZone) {}
 
     /**
      * The request to create a session.

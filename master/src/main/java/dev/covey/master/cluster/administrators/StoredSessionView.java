@@ -1,13 +1,13 @@
 package dev.covey.master.cluster.administrators;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.access.SessionSpec;
 import java.time.Instant;
 
 /** A console session as the API returns it. */
-public record StoredSessionView(@JsonUnwrapped ResourceHeader header, String admin, Instant expiresAt) {
+public record StoredSessionView(@FlattenedFields ResourceHeader header, String admin, Instant expiresAt) {
     /** Builds the view of a stored resource. */
     public static StoredSessionView of(Resource<?, ?> resource, SessionSpec spec) {
         return new StoredSessionView(ResourceHeader.of(resource), spec.admin(), spec.expiresAt());

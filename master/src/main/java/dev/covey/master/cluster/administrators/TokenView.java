@@ -1,9 +1,9 @@
 package dev.covey.master.cluster.administrators;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
@@ -18,9 +18,9 @@ import java.util.Optional;
  * @param owner The name of the administrator who owns the token; empty for none. The token is deleted with its owner.
  */
 public record TokenView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         AccessRole role,
-        @JsonUnwrapped TokenScope scope,
+        @FlattenedFields TokenScope scope,
         String owner,
         String createdBy,
         @OmittedIfEmpty Optional<Instant> expiresAt) {

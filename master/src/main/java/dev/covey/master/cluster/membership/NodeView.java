@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.membership;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.cluster.nodes.NodePorts;
@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param machines What it offers to virtual machines; absent if it cannot run any.
  */
 public record NodeView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         List<NodeRole> roles,
         List<NodePurpose> purposes,
         String zone,

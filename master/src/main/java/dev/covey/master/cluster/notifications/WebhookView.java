@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.notifications;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.model.cluster.WebhookSpec;
@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * @param host The receiver's host. The rest of the URL and the secret are never shown.
  */
 public record WebhookView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         String host,
-        @JsonUnwrapped WebhookSettings settings,
+        @FlattenedFields WebhookSettings settings,
         Delivery delivery) {
     /**
      * How the deliveries to a webhook are going.

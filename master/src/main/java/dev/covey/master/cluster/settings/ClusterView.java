@@ -1,6 +1,5 @@
 package dev.covey.master.cluster.settings;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.cluster.addresses.AddressView;
 import dev.covey.master.cluster.certificates.acme.AcmeView;
 import dev.covey.master.cluster.certificates.acme.PublicOrderHistory;
@@ -13,6 +12,7 @@ import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -55,7 +55,7 @@ import java.util.Optional;
  * @param trustedProxies The networks of proxies whose X-Forwarded-For header names the client.
  */
 public record ClusterView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         boolean self,
         String profileTitle,
         String supportUrl,
@@ -91,7 +91,7 @@ public record ClusterView(
      *
      * @param restoreCommand The shell command that restores the cluster.
      */
-    public record DeletionView(@JsonUnwrapped ClusterTombstone tombstone, String restoreCommand) {}
+    public record DeletionView(@FlattenedFields ClusterTombstone tombstone, String restoreCommand) {}
 
     /**
      * How full the database is.

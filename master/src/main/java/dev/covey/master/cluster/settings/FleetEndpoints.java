@@ -1,6 +1,5 @@
 package dev.covey.master.cluster.settings;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.cluster.exposure.ExposureChange;
 import dev.covey.master.cluster.fleet.ClusterLinkHandler;
 import dev.covey.master.cluster.fleet.UnlinkCluster;
@@ -19,6 +18,7 @@ import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.MergePatch;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
@@ -188,6 +188,6 @@ public final class FleetEndpoints {
     /** Documents the two ways to add a cluster: create one on a server, or link an existing cluster. */
     @MergePatch
     record AddClusterRequest(
-            @JsonUnwrapped SshConnectHandler.ConnectClusterRequest connect,
-            @JsonUnwrapped ClusterLinkHandler.LinkClusterRequest linked) {}
+            @FlattenedFields SshConnectHandler.ConnectClusterRequest connect,
+            @FlattenedFields ClusterLinkHandler.LinkClusterRequest linked) {}
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The request to plan or start an upgrade.
  *
- * @param source A directory on the active master, a URL, or "deb URL SUITE COMPONENT". Defaults to the source of the
+ * @param source A directory on the active master, a URL, or 'deb URL SUITE COMPONENT'. Defaults to the source of the
  *     last upgrade.
  * @param version Defaults to the newest version of the source.
  * @param back Go to an older version. Without a source, nodes use the version that they kept.

@@ -1,9 +1,9 @@
 package dev.covey.master.elastic.balancers;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** A load balancer as the API returns it. */
 public record LoadBalancerView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         String cluster,
         String node,
         String nodeName,

@@ -1,6 +1,5 @@
 package dev.covey.master.elastic.clusters;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.cluster.ApiBuilder;
 import dev.covey.master.cluster.fleet.ClusterLinkHandler;
 import dev.covey.master.cluster.membership.join.SshConnectHandler;
@@ -23,6 +22,7 @@ import dev.covey.master.platform.http.MergePatch;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
@@ -154,10 +154,10 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
     /** Documents the three ways to add a cluster: with an image, a server or a link. */
     @MergePatch
     record CreateClusterRequest(
-            @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
-            @JsonUnwrapped ElasticSettings settings,
-            @JsonUnwrapped SshConnectHandler.ConnectClusterRequest connect,
-            @JsonUnwrapped ClusterLinkHandler.LinkClusterRequest linked) {}
+            @FlattenedFields ElasticClusterHandler.ElasticIdentityRequest elastic,
+            @FlattenedFields ElasticSettings settings,
+            @FlattenedFields SshConnectHandler.ConnectClusterRequest connect,
+            @FlattenedFields ClusterLinkHandler.LinkClusterRequest linked) {}
 
     /**
      * Documents the fields that can change on any kind of cluster.
@@ -165,8 +165,8 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
      * @param rolloutOverride Changes to rollout that hold only for the roll-out of this version of an elastic cluster.
      */
     record UpdateClusterRequest(
-            @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
-            @JsonUnwrapped ElasticSettings settings,
+            @FlattenedFields ElasticClusterHandler.ElasticIdentityRequest elastic,
+            @FlattenedFields ElasticSettings settings,
             Optional<RolloutPolicy> rolloutOverride,
-            @JsonUnwrapped ClusterEndpoints.UpdateOwnClusterRequest own) {}
+            @FlattenedFields ClusterEndpoints.UpdateOwnClusterRequest own) {}
 }

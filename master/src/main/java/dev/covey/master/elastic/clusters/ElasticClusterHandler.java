@@ -1,6 +1,5 @@
 package dev.covey.master.elastic.clusters;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.elastic.autoscaler.ScalingSimulation;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.elastic.openstack.CloudResourceValidator;
@@ -18,6 +17,7 @@ import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
@@ -259,8 +259,8 @@ public final class ElasticClusterHandler {
 
     /** The load to simulate, and the settings to try. */
     public record SimulateScalingRequest(
-            @JsonUnwrapped SimulatedLoadRequest load,
-            @JsonUnwrapped ElasticSettings settings) {}
+            @FlattenedFields SimulatedLoadRequest load,
+            @FlattenedFields ElasticSettings settings) {}
 
     /**
      * The initial size and the changes in a simulation.

@@ -1,6 +1,5 @@
 package dev.covey.master.elastic.clusters;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.cluster.settings.ClusterView;
 import dev.covey.master.elastic.balancers.ElasticNames;
 import dev.covey.master.elastic.balancers.FailedChecks;
@@ -17,6 +16,7 @@ import dev.covey.master.guests.instances.InstanceView;
 import dev.covey.master.guests.instances.LaunchFields;
 import dev.covey.master.guests.networks.NetworkDirectory;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
@@ -52,13 +52,13 @@ public record ElasticView(
         Provider provider,
         String cloud,
         String cloudName,
-        @JsonUnwrapped LaunchFields launch,
+        @FlattenedFields LaunchFields launch,
         int shutdownSeconds,
-        @JsonUnwrapped ScalingPolicy scale,
-        @JsonUnwrapped ElasticSpec.ListenerSpec listener,
-        @JsonUnwrapped LifecyclePolicy lifecycle,
-        @JsonUnwrapped ElasticSettings.BastionSettings bastionSettings,
-        @JsonUnwrapped ElasticSettings.ElasticVpnSettings vpn,
+        @FlattenedFields ScalingPolicy scale,
+        @FlattenedFields ElasticSpec.ListenerSpec listener,
+        @FlattenedFields LifecyclePolicy lifecycle,
+        @FlattenedFields ElasticSettings.BastionSettings bastionSettings,
+        @FlattenedFields ElasticSettings.ElasticVpnSettings vpn,
         RolloutPolicy rollout,
         Optional<RolloutPolicy> rolloutOverride,
         boolean rebalance,

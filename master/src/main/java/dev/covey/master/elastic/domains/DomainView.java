@@ -1,8 +1,8 @@
 package dev.covey.master.elastic.domains;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.elastic.DomainSpec;
 import dev.covey.model.elastic.ElasticKinds;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param serves Whether it has a certificate, or needs none.
  */
 public record DomainView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         String cluster,
         String instance,
         int port,

@@ -1,13 +1,13 @@
 package dev.covey.master.elastic.openstack;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.elastic.CloudSpec;
 
 /** An OpenStack cloud as the API returns it. */
 public record CloudView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         String authUrl,
         String region,
         String user,

@@ -1,12 +1,12 @@
 package dev.covey.master.elastic.settings;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.images.ImageChecks;
 import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.SettingsPatcher;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Setting;
 import dev.covey.model.elastic.BackendPolicy;
@@ -34,15 +34,15 @@ import tools.jackson.databind.node.ObjectNode;
  * @param dnsName A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.
  */
 public record ElasticSettings(
-        @JsonUnwrapped InstanceTemplate template,
-        @JsonUnwrapped ScalingPolicy scale,
-        @JsonUnwrapped ElasticSpec.ListenerSpec listener,
-        @JsonUnwrapped LifecyclePolicy lifecycle,
+        @FlattenedFields InstanceTemplate template,
+        @FlattenedFields ScalingPolicy scale,
+        @FlattenedFields ElasticSpec.ListenerSpec listener,
+        @FlattenedFields LifecyclePolicy lifecycle,
         @Setting(byDefault = "{}") RolloutPolicy rollout,
         @Setting(byDefault = "true") boolean rebalance,
         @Setting(byDefault = "\"\"", label = "NAME") String dnsName,
-        @JsonUnwrapped BastionSettings bastion,
-        @JsonUnwrapped ElasticVpnSettings vpn) {
+        @FlattenedFields BastionSettings bastion,
+        @FlattenedFields ElasticVpnSettings vpn) {
     /** Creates and patches these settings. */
     public static final SettingsPatcher<ElasticSettings> PATCHER = new SettingsPatcher<>(ElasticSettings.class);
     /**

@@ -1,12 +1,12 @@
 package dev.covey.master.elastic.settings;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.images.ImageChecks;
 import dev.covey.master.guests.instances.LaunchInput;
 import dev.covey.master.guests.secrets.SealedEnvironment;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
@@ -41,7 +41,7 @@ public record InstanceTemplate(
 
         @Setting(option = Setting.NO_OPTION) String image,
         @Setting(label = "FLAVOR") String flavor,
-        @JsonUnwrapped LaunchInput launch,
+        @FlattenedFields LaunchInput launch,
         @Setting(byDefault = "\"\"", label = "ZONE") String zone,
 
         @Setting(byDefault = "" + SHUTDOWN_SECONDS, option = "--shutdown-timeout", label = "SECONDS")

@@ -1,6 +1,5 @@
 package dev.covey.master.guests.backups;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
@@ -25,6 +24,7 @@ import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Destination;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -143,7 +143,7 @@ public record RepositoryEndpoints(
      * @param verifyError Why the latest check failed; empty if it did not.
      */
     public record RepositoryView(
-            @JsonUnwrapped ResourceHeader header,
+            @FlattenedFields ResourceHeader header,
             String to,
             String nodeName,
             RepositorySchedule schedule,

@@ -1,6 +1,5 @@
 package dev.covey.master.guests.instances;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.api.AccessLevel;
@@ -11,6 +10,7 @@ import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
 import dev.covey.model.ValueFormat;
@@ -64,8 +64,8 @@ public final class FlavorKind {
 
     /** A flavor as the API returns it. */
     public record FlavorView(
-            @JsonUnwrapped ResourceHeader header,
-            @JsonUnwrapped FlavorSpec spec) {}
+            @FlattenedFields ResourceHeader header,
+            @FlattenedFields FlavorSpec spec) {}
 
     /**
      * How many more instances fit.

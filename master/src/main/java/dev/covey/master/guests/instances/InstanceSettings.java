@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -29,12 +29,12 @@ public record InstanceSettings(
         @Setting(label = "IMAGE", optionHelp = "An update replaces a container's own disk.")
         String image,
 
-        @JsonUnwrapped InstanceSize size,
+        @FlattenedFields InstanceSize size,
 
         @Setting(byDefault = "true", option = Setting.NO_OPTION)
         boolean running,
 
-        @JsonUnwrapped LaunchInput launch,
+        @FlattenedFields LaunchInput launch,
 
         @Setting(byDefault = "[]", option = Setting.NO_OPTION)
         List<PublishedPort> ports,
@@ -51,10 +51,10 @@ public record InstanceSettings(
         @Setting(byDefault = "\"\"", option = Setting.NO_OPTION)
         String sshKey,
 
-        @JsonUnwrapped StartAndStop lifecycle,
-        @JsonUnwrapped VirtualHardware hardware,
-        @JsonUnwrapped PlacementInput placement,
-        @JsonUnwrapped InitialDisks disks) {
+        @FlattenedFields StartAndStop lifecycle,
+        @FlattenedFields VirtualHardware hardware,
+        @FlattenedFields PlacementInput placement,
+        @FlattenedFields InitialDisks disks) {
     /**
      * A change of an instance's size. What it leaves out stays as it is.
      *

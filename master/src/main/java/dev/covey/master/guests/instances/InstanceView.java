@@ -1,9 +1,9 @@
 package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
@@ -26,8 +26,8 @@ import java.util.Optional;
  * @param guest Absent for a server in a cloud.
  */
 public record InstanceView(
-        @JsonUnwrapped ResourceHeader header,
-        @JsonUnwrapped LaunchFields launch,
+        @FlattenedFields ResourceHeader header,
+        @FlattenedFields LaunchFields launch,
         String address,
         boolean running,
         List<PublishedPort> ports,
@@ -67,5 +67,5 @@ public record InstanceView(
     }
 
     /** The status, with the names of the workers or clouds that it refers to. */
-    public record NamedStatus(@JsonUnwrapped InstanceStatus stored, String nodeName, String beforeName) {}
+    public record NamedStatus(@FlattenedFields InstanceStatus stored, String nodeName, String beforeName) {}
 }

@@ -1,10 +1,10 @@
 package dev.covey.master.guests.instances;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
 import dev.covey.model.guests.GuestKinds;
@@ -29,6 +29,6 @@ public final class KeypairKind {
 
     /** An SSH keypair as the API returns it. */
     public record KeypairView(
-            @JsonUnwrapped ResourceHeader header,
-            @JsonUnwrapped KeypairSpec spec) {}
+            @FlattenedFields ResourceHeader header,
+            @FlattenedFields KeypairSpec spec) {}
 }

@@ -1,10 +1,10 @@
 package dev.covey.master.guests.instances;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Setting;
 import dev.covey.model.Type;
@@ -38,7 +38,7 @@ public record LaunchInput(
         String backendNetwork,
 
         @Setting(byDefault = "\"\"", label = "KEYPAIR") String keypair,
-        @JsonUnwrapped ContainerPrivileges privileges,
+        @FlattenedFields ContainerPrivileges privileges,
 
         @Setting(byDefault = "[]", option = Setting.NO_OPTION)
         List<String> command,

@@ -1,6 +1,5 @@
 package dev.covey.master.guests.networks;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
@@ -8,6 +7,7 @@ import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Key;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
@@ -40,8 +40,8 @@ public final class NetworkKind {
 
     /** A private network as the API returns it. */
     public record NetworkView(
-            @JsonUnwrapped ResourceHeader header,
-            @JsonUnwrapped NetworkSpec spec,
+            @FlattenedFields ResourceHeader header,
+            @FlattenedFields NetworkSpec spec,
             List<Attachment> instances) {
 
         /** Builds the view of a stored resource. */

@@ -1,8 +1,8 @@
 package dev.covey.master.guests.secrets;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -27,7 +27,7 @@ import java.util.function.BiConsumer;
  * @param usedBy The elastic clusters and standalone instances that use it.
  */
 public record SecretView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         int version,
         Instant changedAt,
         boolean generated,

@@ -1,8 +1,8 @@
 package dev.covey.master.guests.volumes;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.storage.PoolSpec;
@@ -14,7 +14,7 @@ import java.util.List;
  * @param nodes Names of the workers that have it.
  */
 public record PoolView(
-        @JsonUnwrapped ResourceHeader header, PoolSpec.Driver driver, String source, List<String> nodes) {
+        @FlattenedFields ResourceHeader header, PoolSpec.Driver driver, String source, List<String> nodes) {
 
     /** Builds the view of a stored resource. */
     public static PoolView of(Resource<?, ?> resource, PoolSpec spec, ViewContext context) {

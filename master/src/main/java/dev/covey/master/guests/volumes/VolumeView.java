@@ -1,10 +1,10 @@
 package dev.covey.master.guests.volumes;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param snapshots Oldest first.
  */
 public record VolumeView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         long bytes,
         String pool,
         boolean shared,

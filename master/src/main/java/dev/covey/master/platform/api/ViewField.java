@@ -1,8 +1,8 @@
 package dev.covey.master.platform.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Kind;
 import dev.covey.model.Setting;
 import dev.covey.model.catalog.KindCatalog;
@@ -125,7 +125,7 @@ final class ViewField {
         for (RecordComponent component : type.isRecord() ? type.getRecordComponents() : new RecordComponent[0]) {
             JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
             Type declared = component.getGenericType();
-            if (!component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
+            if (!component.getAccessor().isAnnotationPresent(FlattenedFields.class)) {
                 fields.put(renamed == null ? component.getName() : renamed.value(), component);
             } else if (declared instanceof ParameterizedType optional) {
                 fields.putAll(fields((Class<?>) optional.getActualTypeArguments()[0]));

@@ -1,9 +1,9 @@
 package dev.covey.master.platform.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.Destination;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.EnumNames;
 import java.lang.reflect.Constructor;
@@ -74,7 +74,7 @@ public final class RequestBinder {
     private static Function<RequestFields, Object> reader(RecordComponent component) {
         JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
         String name = renamed == null ? component.getName() : renamed.value();
-        if (component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
+        if (component.getAccessor().isAnnotationPresent(FlattenedFields.class)) {
             return fields -> bind(fields, component.getType());
         }
         if (component.getType() == Map.class) {

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.kinds;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Kind;
 import dev.covey.model.Setting;
 import dev.covey.model.catalog.KindCatalog;
@@ -24,7 +24,7 @@ public record SettingField(
     /** Returns a record's fields in their order, with the fields of each unwrapped part in its place. */
     public static List<SettingField> of(Class<?> record) {
         return Stream.of(record.getRecordComponents())
-                .flatMap(component -> component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
+                .flatMap(component -> component.getAccessor().isAnnotationPresent(FlattenedFields.class)
                         ? of(component.getType()).stream()
                         : Stream.of(of(component)))
                 .toList();

@@ -1,8 +1,8 @@
 package dev.covey.master.platform.operations;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.OperationStatus;
@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** A long-running operation as the API returns it. */
 public record OperationView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         String type,
         String subject,
         String actor,

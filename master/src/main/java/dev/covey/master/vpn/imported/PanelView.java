@@ -1,9 +1,9 @@
 package dev.covey.master.vpn.imported;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.vpn.PanelSpec;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param secretsInUse Users who had traffic with such a secret in the last seven days.
  */
 public record PanelView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         PanelSpec.Software software,
         boolean enabled,
         List<String> urls,

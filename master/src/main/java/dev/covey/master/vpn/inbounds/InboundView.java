@@ -1,10 +1,10 @@
 package dev.covey.master.vpn.inbounds;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.vpn.InboundHop;
@@ -19,9 +19,9 @@ import java.util.Optional;
 
 /** An inbound as the API returns it. */
 public record InboundView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
 
-        @JsonUnwrapped InboundSettings settings,
+        @FlattenedFields InboundSettings settings,
 
         String nodeName,
         String routeName,

@@ -1,6 +1,5 @@
 package dev.covey.master.vpn.routes;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -9,6 +8,7 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.vpn.inbounds.VpnDeletionPlanner;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Key;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Resource;
@@ -47,8 +47,8 @@ public final class RouteKind {
 
     /** A route as the API returns it. */
     public record RouteView(
-            @JsonUnwrapped ResourceHeader header,
-            @JsonUnwrapped RouteSpec spec,
+            @FlattenedFields ResourceHeader header,
+            @FlattenedFields RouteSpec spec,
             String splitListName,
             List<String> inbounds,
             RouteStatus status) {

@@ -1,11 +1,11 @@
 package dev.covey.master.vpn.split;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Key;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
@@ -49,8 +49,8 @@ public final class SplitListKind {
      * @param entries The number of its own and its downloaded entries.
      */
     public record SplitListView(
-            @JsonUnwrapped ResourceHeader header,
-            @JsonUnwrapped SplitListSpec spec,
+            @FlattenedFields ResourceHeader header,
+            @FlattenedFields SplitListSpec spec,
             int entries,
             SplitListStatus status) {
 

@@ -1,12 +1,12 @@
 package dev.covey.master.vpn.users;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.vpn.routes.RouteKind;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
@@ -42,8 +42,8 @@ public final class PlanKind {
 
     /** A plan as the API returns it. */
     public record UserPlanView(
-            @JsonUnwrapped ResourceHeader header,
-            @JsonUnwrapped PlanSpec spec,
+            @FlattenedFields ResourceHeader header,
+            @FlattenedFields PlanSpec spec,
             List<String> routeNames) {
 
         /** Builds the view of a stored resource. */

@@ -1,6 +1,5 @@
 package dev.covey.master.vpn.users;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
@@ -17,6 +16,7 @@ import dev.covey.master.vpn.limits.PlanTerms;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.limits.UserOwnership;
 import dev.covey.master.vpn.routes.RouteKind;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Resource;
@@ -129,9 +129,9 @@ public final class UserKind {
 
     /** A VPN user as the API returns it. */
     public record UserView(
-            @JsonUnwrapped ResourceHeader header,
+            @FlattenedFields ResourceHeader header,
             long number,
-            @JsonUnwrapped UserSettings settings,
+            @FlattenedFields UserSettings settings,
             long usedBytes,
             long upBytes,
             long downBytes,

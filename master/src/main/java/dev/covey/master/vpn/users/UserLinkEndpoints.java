@@ -2,7 +2,6 @@ package dev.covey.master.vpn.users;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -17,6 +16,7 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.qr.QrSvg;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.UserLinks;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.VpnKinds;
 import java.time.InstantSource;
@@ -39,7 +39,8 @@ public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService su
      * @param certificateWarning Why most apps will refuse the subscription URL, if they will.
      */
     record CheckedLinks(
-            @JsonUnwrapped UserLinks links, @OmittedIfEmpty Optional<String> certificateWarning) {}
+            @FlattenedFields UserLinks links,
+            @OmittedIfEmpty Optional<String> certificateWarning) {}
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {

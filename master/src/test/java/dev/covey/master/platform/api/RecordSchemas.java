@@ -2,7 +2,6 @@ package dev.covey.master.platform.api;
 
 import com.fasterxml.classmate.ResolvedType;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.github.victools.jsonschema.generator.CustomDefinition;
 import com.github.victools.jsonschema.generator.FieldScope;
 import com.github.victools.jsonschema.generator.Option;
@@ -20,6 +19,7 @@ import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.kinds.SettingField;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Setting;
 import dev.covey.model.cluster.ClusterSpec;
@@ -210,7 +210,7 @@ public final class RecordSchemas {
         if (field.isFakeContainerItemScope()) {
             return;
         }
-        if (field.getAnnotation(JsonUnwrapped.class) != null) {
+        if (field.getAnnotation(FlattenedFields.class) != null) {
             schema.put(UNWRAPPED, name(field.getRawMember().getType()));
         }
         IntRange range = field.getAnnotation(IntRange.class);
@@ -271,7 +271,7 @@ public final class RecordSchemas {
         }
     }
 
-    /** Moves the fields of {@link JsonUnwrapped} components up into their parent, at any depth. */
+    /** Moves the fields of {@link FlattenedFields} components up into their parent, at any depth. */
     private void unwrap(JsonNode node) {
         node.forEach(this::unwrap);
         if (!(node instanceof ObjectNode schema) || !schema.has("properties")) {

@@ -3,11 +3,11 @@ package dev.covey.master.platform.kinds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.platform.api.RecordSchemas;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.MasterApi;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.KindDescription;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Option;
@@ -90,7 +90,7 @@ final class KindDescriptionsGoldenTest {
         return type instanceof Class<?> view
                 && view.isRecord()
                 && Stream.of(view.getRecordComponents())
-                        .anyMatch(field -> field.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
+                        .anyMatch(field -> field.getAccessor().isAnnotationPresent(FlattenedFields.class)
                                 ? has(field.getGenericType(), path)
                                 : jsonName(field).equals(steps[0])
                                         && (steps.length == 1 || has(field.getGenericType(), steps[1])));
@@ -158,7 +158,7 @@ final class KindDescriptionsGoldenTest {
 
     private static Stream<RecordComponent> fields(Class<?> request) {
         return Stream.of(request.getRecordComponents())
-                .flatMap(field -> field.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
+                .flatMap(field -> field.getAccessor().isAnnotationPresent(FlattenedFields.class)
                         ? fields(field.getType())
                         : Stream.of(field));
     }

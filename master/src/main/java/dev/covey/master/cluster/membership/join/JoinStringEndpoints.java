@@ -2,7 +2,6 @@ package dev.covey.master.cluster.membership.join;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.cluster.membership.NodeInputParser;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
@@ -18,6 +17,7 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.JoinStringSpec.Admission;
 import dev.covey.model.cluster.nodes.NodePurpose;
@@ -119,7 +119,7 @@ public record JoinStringEndpoints(CommandExecutor executor, KindEndpoints kinds,
     record DecideJoinRequest(String request) {}
 
     /** A new join string with its secret and install command. */
-    record JoinStringWithSecretView(@JsonUnwrapped JoinStringView stored, String joinString, String command) {
+    record JoinStringWithSecretView(@FlattenedFields JoinStringView stored, String joinString, String command) {
 
         @Override
         public String toString() {

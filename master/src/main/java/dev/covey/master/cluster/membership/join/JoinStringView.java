@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.membership.join;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.nodes.JoinRequest;
 import dev.covey.model.cluster.nodes.JoinStringSpec;
@@ -14,7 +14,7 @@ import java.util.List;
 
 /** A join string, without its secret, as the API returns it. */
 public record JoinStringView(
-        @JsonUnwrapped ResourceHeader header,
+        @FlattenedFields ResourceHeader header,
         List<NodeRole> roles,
         List<NodePurpose> purposes,
         Instant expiresAt,
@@ -44,5 +44,5 @@ public record JoinStringView(
     public record Usage(List<String> usedBy, List<JoinRequestView> requests) {}
 
     /** A machine that asks to join. */
-    public record JoinRequestView(@JsonUnwrapped JoinRequest request, String fingerprint) {}
+    public record JoinRequestView(@FlattenedFields JoinRequest request, String fingerprint) {}
 }
