@@ -1,5 +1,9 @@
 package dev.covey.cli;
 
+import dev.covey.cli.command.CommandRegistry;
+import dev.covey.cli.command.HelpSection;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,22 +12,6 @@ import picocli.CommandLine.Help;
 
 /** Renders the subcommands in {@code --help}: one sentence each, grouped at the top level. */
 final class CommandListRenderer {
-    private record Group(String heading, String commands) {}
-
-    private static final List<Group> GROUPS = List.of(
-            new Group(
-                    "Cluster and nodes",
-                    "status nodes masters links top events cluster node master join-info"
-                            + " quorum standby address firewall time upgrade"),
-            new Group("VPN", "inbound route user plan splitlist panel"),
-            new Group("Instances", "instance image volume pool flavor network keypair secret loadbalancer cloud"),
-            new Group(
-                    "Administration",
-                    "apply export import config admin oidc token audit syslog backup cert mail webhook operation operations"),
-            new Group(
-                    "This machine",
-                    "up demo create join server doctor support-bundle reconnect leave uninstall login logout"
-                            + " completion help"));
 
     private CommandListRenderer() {}
 
@@ -31,8 +19,11 @@ final class CommandListRenderer {
         Map<String, Help> remaining = new LinkedHashMap<>(help.subcommands());
         StringBuilder text = new StringBuilder();
         if (help.commandSpec().parent() == null) {
-            GROUPS.forEach(group -> text.append(
-                    section(group.heading(), List.of(group.commands().split(" ")), remaining)));
+            // No command is built from this registry, so nothing reads the clock.
+            CommandRegistry registry = CommandAreas.registry(InstantSource.fixed(Instant.EPOCH));
+            for (HelpSection section : HelpSection.values()) {
+                text.append(section(section.heading(), registry.namesIn(section), remaining));
+            }
         }
         List<String> names = new ArrayList<>(List.of("list", "show", "create", "update", "delete"));
         names.addAll(remaining.keySet());

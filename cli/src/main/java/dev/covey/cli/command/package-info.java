@@ -3,7 +3,8 @@
  * from a kind.
  *
  * <p>The hand-written commands are in one package for each area, and depend in one direction: this package, then
- * {@code cluster}, then {@code vpn} and {@code guests}, then {@code elastic}. {@code CliFactory} puts them together.
+ * {@code cluster}, then {@code vpn} and {@code guests}, then {@code elastic}. Each has a {@code CommandArea} that lists
+ * its commands.
  */
 @NullMarked
 package dev.covey.cli.command;
