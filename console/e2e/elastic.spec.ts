@@ -39,7 +39,7 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await page.getByLabel("Name", { exact: true }).fill("web");
   await page.getByLabel("Load balancer port").fill("0");
   await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(dialogOf(page)).toContainText("a number from 1 to 65535");
+  await expect(dialogOf(page)).toContainText("A number from 1 to 65535.");
   await page.getByLabel("Load balancer port").fill("8000");
   await page.getByRole("button", { name: "Create cluster" }).click();
   await expect(dialogOf(page)).toContainText(/instances are healthy/);
