@@ -125,6 +125,7 @@ def simple_kinds():
         "keypair": {"publicKey": PUBLIC_KEY},
         "network": {},
         "secret": {"value": "hush"},
+        "webhook": {"url": "http://127.0.0.1:9/events", "secret": "whsec_" + "c2VjcmV0" * 4},
     }.items():
         kind = Kind(word)
         kind.create("Create" + word.title().replace("_", ""), "one", **fields)
