@@ -91,7 +91,8 @@ public record InstanceRescheduler(
                     singleton
                             ? before.because("Its worker is not responding, but its lease has not run out yet.")
                             : unreachable(
-                                    before, "Its whole zone fell silent. It is started elsewhere after a minute."));
+                                    before,
+                                    "All nodes of its zone stopped responding. It is started elsewhere after a minute."));
         }
         return Optional.of(before).filter(_ -> before.state() == State.UNREACHABLE && !silence.wasHeard(node));
     }

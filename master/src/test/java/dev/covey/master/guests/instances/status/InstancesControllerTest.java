@@ -439,7 +439,7 @@ final class InstancesControllerTest {
         String before = status("i").node();
         pass(50, "v");
         assertThat(status("i").node()).isEqualTo(before).startsWith("w");
-        assertThat(status("i").why()).contains("whole zone");
+        assertThat(status("i").why()).contains("All nodes of its zone");
         pass(20, "v");
         assertThat(status("i").node()).isEqualTo("v");
     }
