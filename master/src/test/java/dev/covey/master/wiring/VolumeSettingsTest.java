@@ -1,0 +1,91 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.model.guests.storage.VolumeStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** A volume is stored in another shape than its settings. A write must keep what the settings do not show. */
+@Timeout(120)
+final class VolumeSettingsTest {
+
+    @TempDir
+    Path directory;
+
+    private GuestCluster cluster;
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = new GuestCluster(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private JsonNode volume(String name) {
+        return cluster.local.get("volumes/" + name);
+    }
+
+    @Test
+    void aNewNameAndLabelsKeepTheSnapshotsAndTheReplica() {
+        cluster.volume("data", "w1", "w2", VolumeStatus.State.READY);
+        JsonNode before = volume("data");
+
+        var answer = cluster.send("PATCH volumes/data {'name': 'orders', 'labels': {'team': 'shop'}}", "");
+
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+        JsonNode after = volume("orders");
+        assertThat(after.path("labels").path("team").asString()).isEqualTo("shop");
+        assertThat(before.properties())
+                .filteredOn(field -> !field.getKey().matches("name|labels|revision|generation"))
+                .allSatisfy(field -> assertThat(after.path(field.getKey()))
+                        .as(field.getKey())
+                        .isEqualTo(field.getValue()));
+        assertThat(after.path("snapshots")).hasSize(1);
+    }
+
+    @Test
+    void aVolumeIsCreatedWithAReplicaOnAnotherWorker() {
+        assertThat(cluster.covey("volume create data --size 1G --on w1 --replicate-to w1 --no-wait")
+                        .err())
+                .contains("--replicate-to", "other than the volume's own");
+        assertThat(cluster.covey("volume create data --size 1G --replicate-to w2 --no-wait")
+                        .err())
+                .contains("--replicate-to", "until the volume has a worker");
+
+        cluster.covey("volume create data --size 1G --on w1 --replicate-to w2 --every 5m --no-wait")
+                .succeeded();
+
+        assertThat(volume("data").at("/replication/nodeName").asString()).isEqualTo("w2");
+        assertThat(volume("data").at("/replication/everyMinutes").asInt()).isEqualTo(5);
+    }
+
+    @Test
+    void nullRestoresTheDefaultIntervalAndKeepsTheReplica() {
+        cluster.volume("data", "w1", "w2", VolumeStatus.State.READY);
+
+        cluster.write("PATCH volumes/data {'replicateEveryMinutes': null}");
+
+        assertThat(volume("data").at("/replication/everyMinutes").asInt()).isEqualTo(15);
+        assertThat(volume("data").at("/replication/nodeName").asString()).isEqualTo("w2");
+    }
+
+    @Test
+    void nullDoesNotDropTheOnlyUsableCopyWithoutConfirmation() {
+        cluster.volume("data", "w1", "w2", VolumeStatus.State.BLOCKED);
+
+        assertThat(cluster.send("PATCH volumes/data {'replicateTo': null}", "").status())
+                .isEqualTo(409);
+
+        assertThat(volume("data").at("/replication/nodeName").asString()).isEqualTo("w2");
+    }
+}
