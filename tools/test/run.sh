@@ -209,14 +209,17 @@ dev_test() {
     mkdir -p build && exec 8>build/test.lock
     flock -n 8 || die "Tests are already running in this checkout. Wait, or use a worktree."
     rm -rf "$results" && mkdir -p "$results" "$(cache_dir)" || exit 1
+    trap stop_jobs INT TERM HUP
     install_test_packages
     need_java
-    [ -z "$classes" ] || export_go_programs
+    # Building the images keeps only one processor busy, so the Go programs are built meanwhile.
+    [ -z "$classes" ] || in_background export_go_programs
     export_client_generator
     export_cloud_init
     export_guest_images
+    wait
+    [ -z "$classes" ] || export_go_programs
     [ $heat = no ] || need_heat || excluded_tags+='|heat'
-    trap stop_jobs INT TERM HUP
     in_background run_layers
     wait $!
     [[ -n $* && $* != @(--e2e|--all) ]] || remember_results "$(cache_dir)/test-results"
