@@ -49,8 +49,11 @@ final class ReaddressTest {
                 "its console's certificate names the address",
                 () -> one.exitOf(SHORT, "curl -fs -m 5 --cacert %s https://%s:8443/healthz".formatted(AUTHORITIES, NEW))
                         == 0);
-        String taken = machines.tried(one, "node readdress one --link0 " + NEW);
-        assertThat(taken).contains("The address " + NEW + " is in use");
+        // With two of three masters left, a pause of either causes an election, and writes are refused meanwhile.
+        until(
+                "another node is refused the address",
+                () -> machines.tried(one, "node readdress one --link0 " + NEW)
+                        .contains("The address " + NEW + " is in use"));
     }
 
     private static boolean follows(JsonNode masters, String name) {
