@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * {@code console/e2e/real/masters.spec.ts}; the command line's part comes after it.
  */
 @Tag("acceptance")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class MastersInBrowserTest {
 

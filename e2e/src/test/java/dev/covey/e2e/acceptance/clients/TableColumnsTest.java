@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * field.
  */
 @Tag("acceptance")
+@Tag("long")
 final class TableColumnsTest {
     /** Each command, and after a bar the columns that are rightly empty in this cluster. */
     private static final String COMMANDS = """

@@ -66,6 +66,7 @@ final class MigrationFaultsTest {
 
     @Test
     @Order(1)
+    @Tag("long")
     void theGuestSurvivesTheCrashOfEitherAgentAtEachStage() {
         for (MigrationStage stage : MigrationStage.values()) {
             CLUSTER.get().interrupt(stage, MigrationFault.SOURCE_AGENT);

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A worker shares its machine: with package managers, firewalls, another container engine and systemd. */
 @Tag("acceptance")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SharedHostTest {
     /** Names what belongs to the web server, for the scripts below. */

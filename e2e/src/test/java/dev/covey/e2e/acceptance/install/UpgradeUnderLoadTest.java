@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the VPN and send HTTP requests.
  */
 @Tag("acceptance")
+@Tag("long")
 final class UpgradeUnderLoadTest {
     @Test
     void anUpgradeUnderLoadLosesNothingAndDropsNoConnection(@TempDir Path folder) {
@@ -38,7 +39,6 @@ final class UpgradeUnderLoadTest {
     }
 
     @Test
-    @Tag("long")
     void soDoesAnUpgradeOfEachNodeByHand(@TempDir Path folder) {
         TestMachines.needPodman();
         TestMachines.play(machines -> new Run(machines, folder).play(Run::nodeByNode));
