@@ -47,11 +47,7 @@ final class AffinityValidator {
         if (placement.prefer().isEmpty()) {
             return placement;
         }
-        // The first instance of an affinity group determines where the others run.
-        FieldChecks.require(
-                placement.node().isEmpty() && placement.together().isEmpty(),
-                "prefer",
-                "cannot be combined with a fixed node or with keeping instances together.");
+        FieldChecks.require(placement.node().isEmpty(), "prefer", "cannot be combined with a fixed node.");
         Resource<NodeSpec, NodeStatus> node = resources.find(CoreKinds.NODE, placement.prefer());
         FieldChecks.that(node.spec().worker(), "prefer", "a worker", node.name());
         return new Placement("", placement.zone(), placement.apart(), placement.together(), node.id());

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
@@ -161,7 +162,11 @@ public record InstanceSettings(
             String prefer) {
         /** Refuses constraints that contradict each other, before any name is looked up. */
         public PlacementInput {
-            var _ = new InstanceSpec.Placement(node, zone, apart, together, prefer);
+            // The first instance of an affinity group determines where the others run.
+            FieldChecks.require(
+                    prefer.isEmpty() || together.isEmpty(),
+                    "prefer",
+                    "cannot be combined with keeping instances together.");
         }
 
         InstanceSpec.Placement feasible(Resources resources) {
