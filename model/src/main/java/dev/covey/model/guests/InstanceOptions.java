@@ -59,7 +59,7 @@ public record InstanceOptions(
                 .filter(path -> !path.isEmpty())
                 .toList();
         FieldChecks.require(Set.copyOf(paths).size() == paths.size(), "path", "is already used by another volume.");
-        sshKey = sshKey.isEmpty() ? "" : new KeypairSpec(sshKey).publicKey();
+        sshKey = sshKey.isEmpty() ? "" : KeypairSpec.checked("sshKey", sshKey);
     }
 
     /** Returns the worker's bridges that a virtual machine joins. */

@@ -18,13 +18,19 @@ public record KeypairSpec(
     private static final int MAX_LENGTH = 8192;
 
     public KeypairSpec {
-        publicKey = publicKey.strip();
-        FieldChecks.text("publicKey", publicKey, 1, MAX_LENGTH);
+        publicKey = checked("publicKey", publicKey);
+    }
+
+    /** Returns a public key without surrounding white space, or refuses it in the name of a field. */
+    static String checked(String field, String text) {
+        String publicKey = text.strip();
+        FieldChecks.text(field, publicKey, 1, MAX_LENGTH);
         FieldChecks.require(
                 publicKey.matches("(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]{40,}={0,2}( [^\\r\\n]*)?"),
-                "publicKey",
+                field,
                 publicKey.startsWith("-----")
                         ? "is a private key. Use its .pub file."
                         : "must be a public key in OpenSSH format, as in a .pub file.");
+        return publicKey;
     }
 }
