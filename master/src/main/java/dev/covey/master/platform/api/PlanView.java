@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -51,6 +52,7 @@ public record PlanView(
     /**
      * A field as the API shows it.
      *
+     * @param field Its name. A nested field has a path, such as elastic.maxSize.
      * @param from Its present value, as JSON.
      * @param to Its new value, as JSON.
      */
@@ -113,15 +115,22 @@ public record PlanView(
         return resources.get(key).map(resource -> Json.tree(new ViewContext(resources, live).of(resource)));
     }
 
-    /** Returns the fields in which two views of a resource differ. */
+    /** Returns the fields in which two views of a resource differ. Nested objects are compared field by field. */
     public static List<FieldChange> compare(JsonNode before, JsonNode after) {
+        return differences("", before, after)
+                .filter(change -> !VOLATILE.contains(change.field().split("\\.", 2)[0]))
+                .toList();
+    }
+
+    private static Stream<FieldChange> differences(String prefix, JsonNode before, JsonNode after) {
         Set<String> fields = new LinkedHashSet<>(before.propertyNames());
         fields.addAll(after.propertyNames());
         return fields.stream()
-                .filter(field -> !VOLATILE.contains(field))
-                .map(field -> new FieldChange(field, text(before, field), text(after, field)))
-                .filter(change -> !change.from().equals(change.to()))
-                .toList();
+                .flatMap(field ->
+                        before.path(field).isObject() && after.path(field).isObject()
+                                ? differences(prefix + field + ".", before.path(field), after.path(field))
+                                : Stream.of(new FieldChange(prefix + field, text(before, field), text(after, field))))
+                .filter(change -> !change.from().equals(change.to()));
     }
 
     private static String text(JsonNode view, String field) {
