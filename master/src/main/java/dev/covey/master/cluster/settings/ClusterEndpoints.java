@@ -119,7 +119,7 @@ public final class ClusterEndpoints {
                 body.operatorAddresses(),
                 body.electionTimeoutMillis(),
                 body.nodeTimeoutMillis(),
-                new LabelPatch(body.labels()),
+                LabelPatch.ofUpdate(call.request().json(), body.labels()),
                 new ExposureChange(
                         body.subscriptionUrls(),
                         body.subscriptionPort(),

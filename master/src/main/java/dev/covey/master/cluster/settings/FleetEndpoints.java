@@ -135,7 +135,7 @@ public final class FleetEndpoints {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                new LabelPatch(body.labels()),
+                LabelPatch.ofUpdate(call.request().json(), body.labels()),
                 ExposureChange.NONE,
                 UnaryOperator.identity());
         return executor.change(call, change);

@@ -59,8 +59,7 @@ public record CreateElasticCluster(
     @Override
     public CommandPlan plan(CommandContext context) {
         String row = new Key(CoreKinds.CLUSTER, cluster).specRow();
-        ElasticSpec spec = ElasticSettings.PATCHER
-                .create(fields, context.resources())
+        ElasticSpec spec = ElasticSettings.created(fields, context.resources())
                 .spec(Optional.empty(), Optional.empty(), context.resources(), row, seals);
         new SiteRules(context.resources()).check(cluster, spec, false);
         new FloatingAddresses(context.resources())

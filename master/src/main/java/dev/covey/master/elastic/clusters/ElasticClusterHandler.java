@@ -139,16 +139,20 @@ public final class ElasticClusterHandler {
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
         ObjectNode form = form(json, RolloutOverride.FIELD);
         Resources resources = executor.reader().local();
-        requireAdminForVpn(
-                call,
-                ElasticSpec.of(resources.require(CoreKinds.CLUSTER, cluster).spec()));
-        ElasticSpec.of(resources.require(CoreKinds.CLUSTER, cluster).spec())
-                .filter(ElasticSpec::runsInCloud)
+        Optional<ElasticSpec> before =
+                ElasticSpec.of(resources.require(CoreKinds.CLUSTER, cluster).spec());
+        requireAdminForVpn(call, before);
+        String provider = before.filter(ElasticSpec::runsInCloud).isPresent() ? OPENSTACK : WORKERS;
+        FieldChecks.require(
+                body.provider().orElse(provider).equals(provider),
+                "provider",
+                "cannot be changed. Create another cluster instead.");
+        before.filter(ElasticSpec::runsInCloud)
                 .filter(_ -> CLOUD_RESOURCE_FIELDS.stream().anyMatch(form::has))
                 .map(elastic -> elastic.member().setting().cloud())
                 .ifPresent(cloud -> check(resources.require(ElasticKinds.CLOUD, cloud), form));
-        var change = new ChangeElasticCluster(
-                cluster, call.ifMatch(), ids.id(), body.name(), form, new LabelPatch(body.labels()), seals);
+        var labels = LabelPatch.ofUpdate(json, body.labels());
+        var change = new ChangeElasticCluster(cluster, call.ifMatch(), ids.id(), body.name(), form, labels, seals);
         CommandResult result = executor.execute(call, kinds.requiringTargets(change));
         boolean started =
                 result.subject().filter(s -> s.kind() == CoreKinds.OPERATION).isPresent();

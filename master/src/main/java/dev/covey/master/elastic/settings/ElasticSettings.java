@@ -104,13 +104,34 @@ public record ElasticSettings(
                 ElasticVpnSettings.of(spec));
     }
 
+    /** Returns the settings of a new cluster. */
+    public static ElasticSettings created(ObjectNode request, Resources resources) {
+        return PATCHER.create(request, resources).refusingIneffective(request);
+    }
+
     /** Applies a merge patch. Setting the roll-out's mode resets its canary count. */
     public ElasticSettings patched(ObjectNode patch, Resources resources) {
         ObjectNode complete = patch.deepCopy();
         if (complete.get("rollout") instanceof ObjectNode pace && pace.has("mode") && !pace.has("canary")) {
             pace.put("canary", 0);
         }
-        return PATCHER.patch(this, complete, resources);
+        return PATCHER.patch(this, complete, resources).refusingIneffective(patch);
+    }
+
+    /** Refuses a request that sets a field of a bastion or of inbounds that the cluster does not have. */
+    private ElasticSettings refusingIneffective(ObjectNode request) {
+        if (!bastion.createBastion()) {
+            String reason = "cannot be set for a cluster without a bastion.";
+            FieldChecks.require(
+                    !request.has("bastionImage") || bastion.bastionImage().isEmpty(), "bastionImage", reason);
+            FieldChecks.require(!request.has("bastionPort") || bastion.bastionPort() == 0, "bastionPort", reason);
+        }
+        if (!servesVpn()) {
+            String reason = "cannot be set for a cluster that serves no VPN route.";
+            FieldChecks.require(!request.has("masquerade") || vpn.masquerade().isEmpty(), "masquerade", reason);
+            FieldChecks.require(!request.has("blockTorrents") || !vpn.blockTorrents(), "blockTorrents", reason);
+        }
+        return this;
     }
 
     /**

@@ -181,9 +181,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         Metadata given = RequestBinder.readPart(patch, Metadata.class);
         V before = mapping.read(old.spec(), change.resources());
         V after = patcher.patch(before, patch, change.resources());
-        ResourceMeta kept = patch.path("labels").isNull() ? old.meta().labelled(Map.of()) : old.meta();
-        ResourceMeta meta =
-                new LabelPatch(given.labels()).of(kept.named(given.name().orElse(old.name())));
+        ResourceMeta meta = LabelPatch.ofUpdate(patch, given.labels())
+                .of(old.meta().named(given.name().orElse(old.name())));
         var write = new SettingsWrite(change, meta, patch.propertyNames());
         JsonNode values = Json.tree(after);
         List<SettingField> changed = patcher.changed(Json.tree(before), values).toList();

@@ -66,6 +66,49 @@ final class ElasticClustersTest {
     }
 
     @Test
+    void aFieldThatWouldHaveNoEffectIsRefused() {
+        String shop = made();
+        Map.of(
+                        "provider", "\"nonsense\"",
+                        "bastionPort", "2222",
+                        "bastionImage", "\"one\"",
+                        "masquerade", "\"www.example.org\"",
+                        "blockTorrents", "true")
+                .forEach((field, value) -> {
+                    String body = "{\"%s\": %s".formatted(field, value);
+                    String other = SHOP.replace("shop", "other").replace("80", "81");
+                    assertThat(List.of(
+                                    root.patch(shop, body + "}"), root.post(CLUSTERS, body + "," + other.substring(1))))
+                            .allSatisfy(answer -> assertThat(
+                                            answer.json().path("field").asString())
+                                    .as(answer.text())
+                                    .isEqualTo(field));
+                });
+        assertThat(root.patch(shop, "{\"provider\": \"workers\", \"bastionPort\": 0}")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void aPlanNamesTheNestedFieldsThatChange() {
+        String shop = made();
+        JsonNode plan = root.patch(shop + "?plan=true", "{\"maxSize\": 9}").json();
+        assertThat(plan.at("/updates/0/fields").findValuesAsString("field")).containsExactly("elastic.maxSize");
+    }
+
+    @Test
+    void nullRemovesAllLabels() {
+        for (String cluster : List.of(made(), CLUSTERS + "/self")) {
+            assertThat(root.patch(cluster, "{\"labels\": {\"team\": \"a\"}}")
+                            .json()
+                            .path("labels"))
+                    .hasSize(1);
+            assertThat(root.patch(cluster, "{\"labels\": null}").json().path("labels"))
+                    .hasToString("{}");
+        }
+    }
+
+    @Test
     void theDnsNameIsALabelOrAFullName() {
         String shop = made();
         assertThat(root.put("/v1/clusters/self/address/dns-zone", "{\"name\": \"covey.example.org\"}")
