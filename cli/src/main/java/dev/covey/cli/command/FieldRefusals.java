@@ -4,11 +4,14 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ProblemDetails;
 import dev.covey.model.KindDescription;
 import dev.covey.model.Problem;
+import dev.covey.model.ValueFormat;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -42,7 +45,22 @@ public final class FieldRefusals {
                 .filter(argument -> declares(argument, field))
                 .findFirst()
                 .or(() -> named(command, field))
-                .map(argument -> nameOf(argument) + " " + reason);
+                .map(argument -> nameOf(argument) + " " + inUnitOf(argument, reason));
+    }
+
+    /** The API counts thousandths of a core, but users type cores. */
+    private static String inUnitOf(ArgSpec argument, String reason) {
+        boolean cores = argument.userObject() instanceof KindDescription.Option derived
+                && derived.format() == ValueFormat.CORES;
+        if (!cores || !reason.startsWith("must be a number from ")) {
+            return reason;
+        }
+        return Pattern.compile("[0-9]+")
+                .matcher(reason)
+                .replaceAll(milli -> new BigDecimal(milli.group())
+                        .movePointLeft(3)
+                        .stripTrailingZeros()
+                        .toPlainString());
     }
 
     private static boolean declares(ArgSpec argument, String field) {

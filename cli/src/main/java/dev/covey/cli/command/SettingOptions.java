@@ -65,7 +65,7 @@ public final class SettingOptions {
             case "integer" ->
                 spec.type(
                                 switch (option.format()) {
-                                    case PLAIN -> Long.class;
+                                    case PLAIN -> countsSeconds(option) ? String.class : Long.class;
                                     case CORES -> BigDecimal.class;
                                     default -> String.class;
                                 })
@@ -86,7 +86,8 @@ public final class SettingOptions {
         return body;
     }
 
-    private static void putLabel(ObjectNode labels, String label) {
+    /** Adds {@code KEY=VALUE}, or the removal {@code KEY-}, to the labels of a request. */
+    public static void putLabel(ObjectNode labels, String label) {
         int equals = label.indexOf('=');
         if (equals > 0 && equals < label.length() - 1) {
             labels.put(label.substring(0, equals), label.substring(equals + 1));
@@ -124,8 +125,19 @@ public final class SettingOptions {
         }
     }
 
+    /** An option whose help asks for a number of seconds also takes a duration, such as 5s or 2m. */
+    private static boolean countsSeconds(Option option) {
+        return option.label().equals("SECONDS");
+    }
+
     private static JsonNode parse(Option option, String text, GlobalOptions global) {
         ObjectNode nodes = Json.object();
+        if (countsSeconds(option)) {
+            return nodes.numberNode(
+                    text.matches("-?[0-9]{1,18}")
+                            ? Long.parseLong(text)
+                            : ApiRequests.parseDuration(text).toSeconds());
+        }
         return switch (option.format()) {
             case TRAFFIC -> nodes.numberNode(ApiRequests.size(text));
             case CAPACITY -> nodes.numberNode(ApiRequests.capacity(text));

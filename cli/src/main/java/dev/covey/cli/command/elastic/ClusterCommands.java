@@ -350,7 +350,8 @@ public final class ClusterCommands {
                             description =
                                     "Ranges in which operators may choose floating addresses and networks; '' for none.")
                     @Nullable
-                    List<String> operatorAddresses) {
+                    List<String> operatorAddresses,
+            @Option(names = "--plan", description = "Show what would change, and change nothing.") boolean plan) {
         Api.UpdateClusterRequest body = elastic.body(options)
                 .name(name)
                 .profileTitle(profileTitle)
@@ -363,6 +364,10 @@ public final class ClusterCommands {
 
         ApiClient client = options.client();
         String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
+        if (plan) {
+            options.output().plan(client.patch(path + "?plan=true", body));
+            return;
+        }
         ApiReply answer = client.patch(path, body);
         boolean started = Api.Operation.of(answer).hasAttempt();
         options.output()

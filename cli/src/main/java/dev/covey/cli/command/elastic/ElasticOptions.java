@@ -31,6 +31,10 @@ final class ElasticOptions {
     @Option(names = "--unset-env", paramLabel = "NAME", description = "Remove an environment variable.")
     List<String> unset = new ArrayList<>();
 
+    @ApiField("labels")
+    @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label to set; KEY- removes one. Repeatable.")
+    List<String> labels = new ArrayList<>();
+
     /** picocli calls this while it builds the mixin. */
     @Spec
     void addDerivedOptions(CommandSpec own) {
@@ -43,6 +47,7 @@ final class ElasticOptions {
         Api.UpdateClusterRequest body = Api.UpdateClusterRequest.of(derived.body(Objects.requireNonNull(mixin), global))
                 .environment(environment);
         unset.forEach(variable -> body.editEnvironment().putNull(variable));
+        labels.forEach(label -> SettingOptions.putLabel(body.editLabels(), label));
         secrets.addTo(body::editSecrets);
         return body;
     }
