@@ -41,6 +41,14 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await page.getByRole("button", { name: "Create cluster" }).click();
   await expect(dialogOf(page)).toContainText("A number from 1 to 65535.");
   await page.getByLabel("Load balancer port").fill("8000");
+  // An error in a collapsed section opens it.
+  const more = dialogOf(page).getByText("More", { exact: true });
+  await more.click();
+  await page.getByLabel("TLS port").fill("70000");
+  await more.click();
+  await page.getByRole("button", { name: "Create cluster" }).click();
+  await expect(page.getByLabel("TLS port")).toBeFocused();
+  await page.getByLabel("TLS port").fill("443");
   await page.getByRole("button", { name: "Create cluster" }).click();
   await expect(dialogOf(page)).toContainText(/instances are healthy/);
   await page.getByRole("button", { name: "Close" }).click();

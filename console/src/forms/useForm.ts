@@ -98,7 +98,14 @@ function useValues<V extends FieldValues, B>(
   };
 }
 
-/** In a long form, the field may be out of view. It is marked once the errors have rendered. */
-export function focusInvalid(): void {
-  setTimeout(() => document.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus());
+/**
+ * In a long form, the field may be out of view or in a collapsed section. It is marked once the
+ * errors have rendered.
+ */
+function focusInvalid(): void {
+  setTimeout(() => {
+    const field = document.querySelector<HTMLElement>('[aria-invalid="true"]');
+    field?.closest("details")?.setAttribute("open", "");
+    field?.focus();
+  });
 }
