@@ -206,7 +206,6 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
                         Api.UpdateClusterRequest.SUBSCRIPTION_URLS,
                         Api.UpdateClusterRequest.SUBSCRIPTION_PORT,
                         Api.UpdateClusterRequest.CONSOLE_NETWORKS,
-                        Api.UpdateClusterRequest.TRUSTED_PROXIES,
                         Api.UpdateClusterRequest.GUEST_ALLOWED_NETWORKS,
                         Api.UpdateClusterRequest.OPERATOR_ADDRESSES,
                         Api.UpdateClusterRequest.ELECTION_TIMEOUT_MILLIS,

@@ -62,6 +62,7 @@ final class ApplyCommandTest {
                everyHours: 24, instances: [blog]}
             - {kind: domain, name: shop.example.org, cluster: shop, agree: true}
             - {kind: cluster, name: shop, image: web, flavor: small, port: 80, minSize: 2, maxSize: 0,
+               trustedProxies: [192.0.2.0/24],
                labels: {team: sales}, rollout: {maxSurge: 2}, environment: {KEY: {fromFile: secret}}}
             - {kind: cluster, name: relay, image: web, flavor: small, vpnRoute: europe, masquerade: www.example.org}
             - {kind: instance, name: blog, image: web, flavor: small, memoryBytes: 2GiB, backendNetwork: back,
@@ -230,7 +231,7 @@ final class ApplyCommandTest {
         String exported = cluster.covey("export").succeeded();
         assertThat(exported)
                 .contains("kind: route\nname: asia\n", "fromEnv: COVEY_REPOSITORY_VAULT_PASSPHRASE")
-                .contains("# To create it without ACME")
+                .contains("# To create it without ACME", "192.0.2.0/24")
                 .doesNotContain(SECRET, "box-root");
         assertThat(withoutWrite(exported, "--prune").succeeded()).contains("0 created, 0 updated, 0 deleted");
         withoutWrite(cluster.covey("export", "-o", "json").succeeded()).succeeded();
