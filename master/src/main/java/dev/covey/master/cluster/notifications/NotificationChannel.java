@@ -49,10 +49,11 @@ record NotificationChannel(
      * @param id the last part of its cursor's key
      * @param subject the key of its resource, as the subject of its failures; empty if it has none
      * @param failure the sentence for a failed delivery, to which the cause is appended
+     * @param generation grows with each change of its resource; 0 if it has none
      */
-    record Receiver(String id, String subject, String failure, Predicate<EventSpec> wants) {
+    record Receiver(String id, String subject, String failure, long generation, Predicate<EventSpec> wants) {
         static Receiver only(String failure, Predicate<EventSpec> wants) {
-            return new Receiver("only", "", failure, wants);
+            return new Receiver("only", "", failure, 0, wants);
         }
 
         static Receiver of(Resource<WebhookSpec, NoStatus> webhook, String what, Predicate<EventSpec> wants) {
@@ -60,6 +61,7 @@ record NotificationChannel(
                     webhook.id(),
                     webhook.key().toString(),
                     "Cannot deliver %s to webhook '%s'.".formatted(what, webhook.name()),
+                    webhook.meta().generation(),
                     wants.and(event -> webhook.spec().settings().wants(event.reason())));
         }
     }

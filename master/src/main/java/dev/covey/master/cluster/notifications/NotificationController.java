@@ -176,15 +176,19 @@ public final class NotificationController implements Controller {
                 return ReconcilePlan.NOTHING;
             }
             Instant oldest = events.getFirst().meta().createdAt();
-            Instant due = Collections.max(
-                    List.of(oldest.plus(SETTLED), oldest.plus(channel.pacing().batchDelay()), cursor.notBefore()));
+            Instant due = Collections.max(List.of(
+                    oldest.plus(SETTLED),
+                    oldest.plus(channel.pacing().batchDelay()),
+                    cursor.dueAt(receiver.generation())));
             if (context.time().isBefore(due)) {
                 return ReconcilePlan.later(Duration.between(context.time(), due).plusMillis(1));
             }
             List<Resource<EventSpec, NoStatus>> batch = events.stream()
                     .takeWhile(event -> !event.meta().createdAt().plus(SETTLED).isAfter(context.time()))
                     .toList();
-            return write(cursor.sendingUpTo(rowOf(batch.getLast()), context.epoch()), "sending a message")
+            return write(
+                            cursor.sendingUpTo(rowOf(batch.getLast()), context.epoch(), receiver.generation()),
+                            "sending a message")
                     .with(message(batch));
         }
 
@@ -203,7 +207,9 @@ public final class NotificationController implements Controller {
             }
             ReconcilePlan plan = cursor.epoch().equals(context.epoch())
                     ? ReconcilePlan.NOTHING
-                    : write(cursor.sendingUpTo(cursor.sending(), context.epoch()), "resending after a failover");
+                    : write(
+                            cursor.sendingUpTo(cursor.sending(), context.epoch(), receiver.generation()),
+                            "resending after a failover");
             return plan.with(message(batch));
         }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param error why the last attempt failed; empty if it did not
  * @param notBefore cluster time before which nothing is sent
  * @param deliveredAt when the receiver last accepted a message
+ * @param generation of the receiver's settings when a message was last sent
  */
 record NotificationCursor(
         String delivered,
@@ -24,9 +25,10 @@ record NotificationCursor(
         int failures,
         String error,
         Instant notBefore,
-        Optional<Instant> deliveredAt) {
+        Optional<Instant> deliveredAt,
+        Optional<Long> generation) {
     static NotificationCursor after(String event, Instant now) {
-        return new NotificationCursor(event, "", "", 0, "", now, Optional.empty());
+        return new NotificationCursor(event, "", "", 0, "", now, Optional.empty(), Optional.empty());
     }
 
     static Optional<NotificationCursor> of(StoreView view, String row) {
@@ -37,19 +39,34 @@ record NotificationCursor(
         return !sending.isEmpty();
     }
 
-    NotificationCursor sendingUpTo(String event, String currentEpoch) {
-        return new NotificationCursor(delivered, event, currentEpoch, failures, error, notBefore, deliveredAt);
+    /**
+     * Returns when the next message may be sent. A change of the receiver, such as a corrected URL, ends a back-off.
+     */
+    Instant dueAt(long receiverGeneration) {
+        return failures > 0 && !generation.equals(Optional.of(receiverGeneration)) ? Instant.EPOCH : notBefore;
+    }
+
+    NotificationCursor sendingUpTo(String event, String currentEpoch, long receiverGeneration) {
+        return new NotificationCursor(
+                delivered,
+                event,
+                currentEpoch,
+                failures,
+                error,
+                notBefore,
+                deliveredAt,
+                Optional.of(receiverGeneration));
     }
 
     NotificationCursor accepted(Instant now, Duration pause) {
-        return new NotificationCursor(sending, "", "", 0, "", now.plus(pause), Optional.of(now));
+        return new NotificationCursor(sending, "", "", 0, "", now.plus(pause), Optional.of(now), generation);
     }
 
     NotificationCursor skipped(Instant now) {
-        return new NotificationCursor(sending, "", "", 0, "", now, deliveredAt);
+        return new NotificationCursor(sending, "", "", 0, "", now, deliveredAt, generation);
     }
 
     NotificationCursor failed(String why, Instant retryAt) {
-        return new NotificationCursor(delivered, "", "", failures + 1, why, retryAt, deliveredAt);
+        return new NotificationCursor(delivered, "", "", failures + 1, why, retryAt, deliveredAt, generation);
     }
 }

@@ -103,8 +103,9 @@ public final class OutboxController implements Controller {
         if (waiting == 0) {
             return ReconcilePlan.NOTHING;
         }
-        if (context.time().isBefore(cursor.notBefore())) {
-            return ReconcilePlan.later(Duration.between(context.time(), cursor.notBefore()));
+        long generation = webhook.get().meta().generation();
+        if (context.time().isBefore(cursor.dueAt(generation))) {
+            return ReconcilePlan.later(Duration.between(context.time(), cursor.dueAt(generation)));
         }
         String oldest = context.untrackedView()
                 .list(WebhookOutbox.prefix(id), "", 1)
@@ -112,7 +113,7 @@ public final class OutboxController implements Controller {
                 .key();
         return ReconcilePlan.of(
                         context.newTransaction()
-                                .put(CURSORS + id, Json.bytes(cursor.sendingUpTo(oldest, context.epoch()))),
+                                .put(CURSORS + id, Json.bytes(cursor.sendingUpTo(oldest, context.epoch(), generation))),
                         "sending a message")
                 .with(delivery(id, oldest, context));
     }

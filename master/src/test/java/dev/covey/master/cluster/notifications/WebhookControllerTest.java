@@ -95,6 +95,22 @@ class WebhookControllerTest {
     }
 
     @Test
+    void aChangeOfTheWebhookEndsTheBackoffOnce() {
+        isSetUp();
+        happens(Severity.ALARM, "node x is lost");
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
+        failed();
+
+        bench.seed.change(CoreKinds.WEBHOOK, "pager", _ -> AlarmReceiver.webhook("{'audit': true}"));
+        bench.settle();
+        assertThat(bench.started).hasSize(2);
+
+        failed();
+        bench.pass(Duration.ofSeconds(50));
+        assertThat(bench.started).hasSize(2);
+    }
+
+    @Test
     void theNextLeaderRepeatsAnUnconfirmedDelivery() {
         isSetUp();
         happens(Severity.ALARM, "node x is lost");
