@@ -6,7 +6,7 @@ import { FieldRow } from "~/ui/Field";
 import { More } from "~/ui/More";
 import { AccessFields } from "./AccessFields";
 import { BastionFields } from "./BastionFields";
-import { PERCENT, PORT } from "./codecs";
+import { PERCENT, PORT, zeroAsEmpty } from "./codecs";
 import { DnsNameFields, orderCertificate } from "./DnsNameFields";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor, missing } from "./ImageAndFlavor";
@@ -77,7 +77,12 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
       <SizeFields />
       <FieldRow>
         <form.Text name="port" label={onWorkers ? "Load balancer port" : "Port"} as={PORT} />
-        <form.Text name="instancePort" label="Instance port" placeholder="the same" />
+        <form.Text
+          name="instancePort"
+          label="Instance port"
+          placeholder="the same"
+          as={zeroAsEmpty(PORT)}
+        />
       </FieldRow>
       <form.Text name="healthPath" label="Health check path" placeholder="/health" />
       <DnsNameFields />
