@@ -28,6 +28,9 @@ public @interface Setting {
     /** True if it cannot change once the resource exists. */
     boolean fixed() default false;
 
+    /** The sentence that follows the refusal to change a fixed setting. Default: to create another resource. */
+    String fixedAdvice() default "";
+
     /** True for an optional input, such as a key, that the kind takes out of the settings before they are stored. */
     boolean writeOnly() default false;
 

@@ -166,10 +166,14 @@ record ResourceDiffer(
     private void refuse(String field, JsonNode actual) {
         boolean hidden = ExternalValues.occurIn(manifest.fields().path(field));
         String now = hidden ? "its value" : CellFormatter.quoted(actual.isMissingNode() ? "null" : actual.toString());
+        String advice = field.equals(Api.CreateInstanceRequest.VOLUMES)
+                ? "Run 'covey volume attach' or 'covey volume detach' first."
+                : "Use a new name, or delete the %s first."
+                        .formatted(manifest.kind().word());
         errors.add(
                 manifest.place(field),
-                "'%s' of %s must keep %s, because it cannot be updated. Use a new name, or delete the %s first."
-                        .formatted(field, manifest.title(), now, manifest.kind().word()),
+                "'%s' of %s must keep %s, because it cannot be updated. %s"
+                        .formatted(field, manifest.title(), now, advice),
                 ExitCode.CONFLICT);
     }
 

@@ -187,7 +187,11 @@ public record InstanceSettings(
             @Setting(fixed = true, writeOnly = true, label = "POOL")
             Optional<String> pool,
 
-            @Setting(fixed = true, writeOnly = true, option = Setting.NO_OPTION)
+            @Setting(
+                    fixed = true,
+                    fixedAdvice = "Attach or detach a volume instead.",
+                    writeOnly = true,
+                    option = Setting.NO_OPTION)
             Optional<List<MountRequest>> volumes) {}
 
     /**

@@ -213,10 +213,12 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
     private static void requireChangeable(Kind kind, SettingField field) {
         if (field.setting().fixed()) {
+            String advice = field.setting().fixedAdvice().isEmpty()
+                    ? "Create another %s instead.".formatted(kind.word())
+                    : field.setting().fixedAdvice();
             throw CommandPreconditions.conflict(
                     "field_fixed",
-                    "The %s of this %s cannot be changed. Create another %2$s instead."
-                            .formatted(field.name(), kind.word()));
+                    "The %s of this %s cannot be changed. %s".formatted(field.name(), kind.word(), advice));
         }
     }
 }
