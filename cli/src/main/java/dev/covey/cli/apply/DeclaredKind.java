@@ -242,7 +242,8 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
     private List<String> sections() {
         return switch (word) {
             case "instance" -> List.of("", pointer(Api.Instance.GUEST), pointer(Api.Instance.GUEST, Api.Guest.MACHINE));
-            case "cluster" -> List.of("", pointer(Api.Cluster.ELASTIC));
+            // The cluster of nodes has a field trustedProxies too.
+            case "cluster" -> List.of(pointer(Api.Cluster.ELASTIC), "");
             case "repository" -> List.of("", pointer(Api.Repository.SCHEDULE));
             default -> List.of("");
         };
