@@ -49,11 +49,11 @@ record NotificationChannel(
      * @param id the last part of its cursor's key
      * @param subject the key of its resource, as the subject of its failures; empty if it has none
      * @param failure the sentence for a failed delivery, to which the cause is appended
-     * @param generation grows with each change of its resource; 0 if it has none
+     * @param generation of the resource that holds its settings; 0 if there is none
      */
     record Receiver(String id, String subject, String failure, long generation, Predicate<EventSpec> wants) {
-        static Receiver only(String failure, Predicate<EventSpec> wants) {
-            return new Receiver("only", "", failure, 0, wants);
+        static Receiver only(String failure, long generation, Predicate<EventSpec> wants) {
+            return new Receiver("only", "", failure, generation, wants);
         }
 
         static Receiver of(Resource<WebhookSpec, NoStatus> webhook, String what, Predicate<EventSpec> wants) {
@@ -70,8 +70,11 @@ record NotificationChannel(
     static final NotificationChannel MAIL = new NotificationChannel(
             "alarms",
             CoreKinds.EVENT,
-            resources -> resources.ownCluster().flatMap(own -> own.spec().mail()).stream()
-                    .map(_ -> Receiver.only("Alarms cannot be mailed.", event -> event.severity() == Severity.ALARM)),
+            resources -> resources.ownCluster().filter(own -> own.spec().mail().isPresent()).stream()
+                    .map(own -> Receiver.only(
+                            "Alarms cannot be mailed.",
+                            own.meta().generation(),
+                            event -> event.severity() == Severity.ALARM)),
             new Pacing(Duration.ofSeconds(10), Integer.MAX_VALUE, Duration.ofMinutes(15), seconds(300)),
             "mail_failed",
             (row, _, events, resources) -> new MailEffect(row, AlarmDigest.of(events, resources.needOwnCluster())));
@@ -104,7 +107,7 @@ record NotificationChannel(
             "syslog",
             CoreKinds.AUDIT,
             resources -> SyslogTarget.of(resources.view()).stream()
-                    .map(_ -> Receiver.only("Cannot deliver the audit log to syslog.", _ -> true)),
+                    .map(_ -> Receiver.only("Cannot deliver the audit log to syslog.", 0, _ -> true)),
             new Pacing(Duration.ZERO, 100, Duration.ZERO, seconds(10, 60)),
             "syslog_failed",
             (row, _, events, _) -> new SyslogEffect(

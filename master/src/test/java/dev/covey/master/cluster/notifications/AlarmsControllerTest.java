@@ -106,6 +106,20 @@ class AlarmsControllerTest {
     }
 
     @Test
+    void correctedMailSettingsEndTheBackoff() {
+        mailIsSetUp();
+        happens(Severity.ALARM, "node x is lost");
+        bench.pass(PACING.batchDelay().plusSeconds(1));
+        failed();
+        assertThat(bench.started).hasSize(1);
+
+        bench.seed.mail("c", "pager@example.org");
+        bench.settle();
+
+        assertThat(bench.started).hasSize(2);
+    }
+
+    @Test
     void aFailedEmailIsRetriedAndReportedOnce() {
         mailIsSetUp();
         happens(Severity.ALARM, "node x is lost");
