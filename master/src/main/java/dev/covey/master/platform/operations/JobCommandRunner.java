@@ -8,7 +8,9 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.control.EffectScope;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -17,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 public record JobCommandRunner(CommandRunner commands) {
 
     private static final long ANSWERED_SECONDS = 30;
+    private static final int MAX_TRIES = 5;
 
     /** A part of a job with a short result that holds no secret. */
     @FunctionalInterface
@@ -45,16 +48,42 @@ public record JobCommandRunner(CommandRunner commands) {
     }
 
     /**
-     * Runs a command at most once per attempt. Blocks.
+     * Runs a command at most once per attempt. Blocks. If the database is unavailable or its answer is lost, the
+     * command is repeated under the same request id, for as long as this master is confirmed to be active.
      *
      * @param step idempotency key, unique within the attempt
+     * @throws ProblemException if the command is refused, or with {@link EffectScope#UNCONFIRMED} if the job must be
+     *     resumed
      */
     public void run(JobContext context, String step, Command command) throws InterruptedException {
         String id = "%s %d %s".formatted(context.operation(), context.spec().attempt(), step);
         CommandActor actor = new CommandActor(context.spec().actor(), AccessRole.ADMIN);
         IdempotencyKey key = new IdempotencyKey(id, id.getBytes(StandardCharsets.UTF_8));
+        for (int tries = 1; ; tries++) {
+            try {
+                await(commands.run(actor, key, command));
+                return;
+            } catch (ProblemException e) {
+                if (tries == MAX_TRIES || !isTransient(e.problem())) {
+                    throw e;
+                }
+                context.confirmLeadership();
+            }
+        }
+    }
+
+    private static boolean isTransient(Problem problem) {
+        return problem instanceof Problem.Unknown || problem instanceof Problem.Unavailable;
+    }
+
+    /**
+     * Waits for a request to the database, for at most 30 seconds.
+     *
+     * @throws ProblemException if it fails, or its outcome is unknown
+     */
+    public static void await(CompletionStage<?> request) throws InterruptedException {
         try {
-            Object _ = commands.run(actor, key, command).toCompletableFuture().get(ANSWERED_SECONDS, TimeUnit.SECONDS);
+            Object _ = request.toCompletableFuture().get(ANSWERED_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ProblemException problem ? problem : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {

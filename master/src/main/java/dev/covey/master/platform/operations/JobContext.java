@@ -101,6 +101,11 @@ public final class JobContext {
         if (cancelled) {
             throw new ProblemException(new Problem.Conflict("cancelled", "The operation was cancelled."));
         }
+        confirmLeadership();
+    }
+
+    /** Throws if this master may no longer be active. Unlike {@link #step}, it lets a cancelled job roll back. */
+    public void confirmLeadership() throws InterruptedException {
         ProblemException earlier = unconfirmed;
         if (earlier != null) {
             throw earlier; // parts of the job have already stopped
