@@ -152,7 +152,16 @@ public final class TestMachines {
         VpnTestCluster.until("the swap awaits its code", () -> state.apply(from).equals("AwaitingCode"));
         String code = value(from, "operation show %s --code".formatted(id));
         covey(from, "operation confirm --no-wait %s %s".formatted(id, code));
-        VpnTestCluster.until("the swap succeeds", () -> state.apply(to).equals("Succeeded"));
+        JsonNode ended = Awaitility.await("the swap ends")
+                .atMost(VpnTestCluster.SOON)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(
+                        () -> asked(to, "operations/" + id).path("status"),
+                        status -> status.path("state").asString().matches("Succeeded|Failed|Cancelled"));
+        assertThat(ended.path("state").asString())
+                .as("%s %s", ended.path("result"), ended.path("log"))
+                .isEqualTo("Succeeded");
         VpnTestCluster.until(
                 from.name() + " is a worker",
                 () -> from.run("curl -sk -m 5 https://127.0.0.1:8443/readyz").contains("worker"));

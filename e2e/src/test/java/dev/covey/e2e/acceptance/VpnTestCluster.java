@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 /** Masters and workers on hosts of their own, and a web server that only the workers can reach. */
 public final class VpnTestCluster {
 
-    private static final Duration SOON = Duration.ofMinutes(3);
+    static final Duration SOON = Duration.ofMinutes(3);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
     /** Ever more seldom: a look costs as much as a node that runs for a second. */

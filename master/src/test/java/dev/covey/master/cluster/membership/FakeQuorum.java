@@ -1,5 +1,7 @@
 package dev.covey.master.cluster.membership;
 
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.net.HostPort;
 import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.PeerSpec;
@@ -21,6 +23,9 @@ public final class FakeQuorum implements QuorumMembership {
     public final Map<String, VotingRole> votingRoles = new TreeMap<>();
     public String leader;
 
+    /** Whether a change is in progress, during which the group refuses a transfer. */
+    public boolean changing;
+
     public FakeQuorum(String leader) {
         this.leader = leader;
         votingRoles.put(leader, VotingRole.VOTER);
@@ -31,7 +36,7 @@ public final class FakeQuorum implements QuorumMembership {
         List<QuorumMember> members = votingRoles.entrySet().stream()
                 .map(e -> member(e.getKey(), e.getValue()))
                 .toList();
-        return new QuorumView(leader, Optional.of(leader), 1, 1, 1, members, false);
+        return new QuorumView(leader, Optional.of(leader), 1, 1, 1, members, changing);
     }
 
     private QuorumMember member(String node, VotingRole role) {
@@ -51,6 +56,10 @@ public final class FakeQuorum implements QuorumMembership {
 
     @Override
     public CompletionStage<Void> transferLeadership(String node) {
+        if (changing) {
+            return CompletableFuture.failedStage(
+                    new ProblemException(new Problem.Conflict("quorum_changing", "Another change is in progress.")));
+        }
         leader = node;
         return CompletableFuture.completedStage(null);
     }

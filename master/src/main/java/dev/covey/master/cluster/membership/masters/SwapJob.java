@@ -1,10 +1,9 @@
 package dev.covey.master.cluster.membership.masters;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
-import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.PluralForms;
@@ -13,19 +12,13 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
-import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.time.Clock;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -43,7 +36,6 @@ public final class SwapJob implements OperationJob {
     private static final Duration COPIED_WITHIN = Duration.ofMinutes(30);
     private static final Duration SETTLED_WITHIN = Duration.ofMinutes(2);
     private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(30);
-    private static final long ANSWERED_SECONDS = 30;
     private static final int MAX_TRANSFERS = 8;
 
     private final Dependencies dependencies;
@@ -105,6 +97,22 @@ public final class SwapJob implements OperationJob {
     public String run(JobContext context) throws InterruptedException {
         String to = context.spec().successor().orElseThrow();
         String from = context.spec().predecessor().orElseThrow();
+        // A resumed job must not roll back once the old master has lost its role: both masters would be gone.
+        if (!isDemoted(context, from) || !votes(to)) {
+            promote(context, to);
+        }
+        if (stages.contains(SwapStage.FOLLOW)) {
+            follow(context);
+        } else if (isBack(context, from) && !isDemoted(context, from)) {
+            undo(context, to);
+            context.log("'%s' is back and keeps its place".formatted(name(context, from)));
+            return from;
+        }
+        retire(context, from);
+        return to;
+    }
+
+    private void promote(JobContext context, String to) throws InterruptedException {
         try {
             join(context, to);
             vote(context, to);
@@ -115,15 +123,13 @@ public final class SwapJob implements OperationJob {
             undo(context, to);
             throw e;
         }
-        if (stages.contains(SwapStage.FOLLOW)) {
-            follow(context);
-        } else if (isBack(context, from)) {
-            undo(context, to);
-            context.log("'%s' is back and keeps its place".formatted(name(context, from)));
-            return from;
-        }
-        retire(context, from);
-        return to;
+    }
+
+    private static boolean isDemoted(JobContext context, String from) {
+        return context.resources()
+                .get(CoreKinds.NODE, from)
+                .filter(node -> !node.spec().mayVote())
+                .isPresent();
     }
 
     private static boolean isBack(JobContext context, String lost) {
@@ -156,8 +162,14 @@ public final class SwapJob implements OperationJob {
     private void lead(JobContext context, String to) throws InterruptedException {
         begin(context, SwapStage.LEAD);
         for (int attempt = 1; !leads(to); attempt++) {
+            // The vote shows before its change has ended, and the group makes one change at a time.
+            until(
+                    context,
+                    SETTLED_WITHIN,
+                    "the change of masters to end",
+                    () -> !dependencies.quorum().view().changing());
             try {
-                await(dependencies.quorum().transferLeadership(to));
+                JobCommandRunner.await(dependencies.quorum().transferLeadership(to));
                 context.step();
                 return;
             } catch (ProblemException e) {
@@ -213,13 +225,10 @@ public final class SwapJob implements OperationJob {
 
     /** Rolls back only while this master leads; otherwise the next leader resumes the job. */
     private void undo(JobContext context, String to) throws InterruptedException {
+        context.confirmLeadership();
         try {
-            context.scope().confirmNow();
-        } catch (ProblemException e) {
-            return;
-        }
-        try {
-            command(context, "undo", new RemoveMaster(to, context.operation()));
+            new JobCommandRunner(dependencies.commands())
+                    .run(context, "undo", new RemoveMaster(to, context.operation()));
         } catch (ProblemException e) {
             LOG.warn("could not roll back the swap: {}", e.problem().message());
             context.log("rollback failed: " + e.problem().message());
@@ -246,20 +255,7 @@ public final class SwapJob implements OperationJob {
 
     private void command(JobContext context, String step, Command command) throws InterruptedException {
         context.step();
-        String id = context.operation() + " " + step;
-        CommandActor actor = new CommandActor(context.spec().actor(), AccessRole.ADMIN);
-        IdempotencyKey key = new IdempotencyKey(id, id.getBytes(StandardCharsets.UTF_8));
-        await(dependencies.commands().run(actor, key, command));
-    }
-
-    private static void await(CompletionStage<?> stage) throws InterruptedException {
-        try {
-            Object _ = stage.toCompletableFuture().get(ANSWERED_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof ProblemException problem ? problem : new IllegalStateException(e.getCause());
-        } catch (TimeoutException e) {
-            throw new ProblemException(new Problem.Unknown("a step of the swap"));
-        }
+        new JobCommandRunner(dependencies.commands()).run(context, step, command);
     }
 
     private boolean votes(String node) {

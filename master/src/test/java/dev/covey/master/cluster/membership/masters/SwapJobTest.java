@@ -25,6 +25,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The group follows the roles as its controller has it do, while the job waits. */
 final class SwapJobTest {
@@ -33,6 +35,7 @@ final class SwapJobTest {
     private final JobRegistry[] jobs = new JobRegistry[1];
     private final EngineFixture bench = bench();
     private boolean follows = true;
+    private Runnable duringPause = () -> {};
 
     private EngineFixture bench() {
         return new EngineFixture(
@@ -65,6 +68,7 @@ final class SwapJobTest {
 
     private void pause(Duration time) {
         bench.clock.advance(time);
+        duringPause.run();
         if (!follows) {
             return;
         }
@@ -127,5 +131,42 @@ final class SwapJobTest {
         assertThatThrownBy(this::run).hasMessageContaining("cancelled");
         assertThat(roles("w1")).containsExactly(NodeRole.WORKER);
         assertThat(group.leader).isEqualTo("m1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aSwapSucceedsAlthoughTheAnswersToItsCommandsAreLost(int answers) {
+        bench.cluster.loseAnswers(answers);
+
+        assertThat(run()).isEqualTo("w1");
+        assertThat(group.votingRoles).containsOnlyKeys("w1");
+    }
+
+    @Test
+    void theTransferWaitsUntilThePromotionHasEnded() {
+        duringPause = () -> group.changing = group.votingRoles.get("w1") == VotingRole.LEARNER;
+
+        assertThat(run()).isEqualTo("w1");
+    }
+
+    @Test
+    void aSwapThatAThirdMasterResumesAfterTheDemotionKeepsItsSuccessor() {
+        bench.seed.node("m2", NodeRole.MASTER);
+        run();
+        bench.settle().newTerm();
+        group.leader = "m2";
+        group.changing = true;
+
+        assertThat(run()).isEqualTo("w1");
+        assertThat(roles("w1")).contains(NodeRole.MASTER);
+    }
+
+    @Test
+    void aSwapThatIsCancelledWhileTheWorkerCopiesIsRolledBack() {
+        follows = false;
+        duringPause = () -> bench.seed.change(CoreKinds.OPERATION, "o", OperationSpec::asCancelled);
+
+        assertThatThrownBy(this::run).hasMessageContaining("cancelled");
+        assertThat(roles("w1")).containsExactly(NodeRole.WORKER);
     }
 }
