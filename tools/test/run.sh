@@ -69,10 +69,15 @@ build_page() {
     run_job build/console console bash -c "$(declare -f npm_install); npm_install && npm run build"
 }
 
-# console_tests NAME SCRIPT: runs a script of package.json that writes target/NAME.xml.
+# Runs a command in a network of its own. Chromium aborts its requests whenever an address of its
+# machine changes, as other tests make happen. It needs one besides loopback to count as online.
+private_network=(unshare --net sh -ec 'ip link set lo up; ip link add name one type veth peer two
+    ip address add 192.0.2.1/32 dev one; ip link set one up; ip link set two up; exec "$@"' -)
+
+# console_tests NAME SCRIPT [WRAPPER...]: runs a script of package.json that writes target/NAME.xml.
 console_tests() {
     # shellcheck disable=SC2016
-    run_tests "console/$1" console bash -c \
+    run_tests "console/$1" console "${@:3}" bash -c \
         'rm -f "$2"; npm run -s "$1" -- "${@:4}"; status=$?; mv "$2" "$3" && exit $status' \
         - "$2" "target/$1.xml" "$results/console/$1"
 }
@@ -83,8 +88,10 @@ run_console() {
     for script in typecheck lint size; do run_job "console/$script" console npm run -s $script; done
     console_tests unit test
     if [ -n "${CHROMIUM:-}" ] || have chromium-headless-shell || have chromium; then
+        "${private_network[@]}" true 2>/dev/null || private_network=()
         E2E_PORT=$(node -e 'const s = require("net").createServer().listen(0, "127.0.0.1", () => {
-            console.log(s.address().port); s.close(); })') console_tests e2e e2e
+            console.log(s.address().port); s.close(); })') \
+            console_tests e2e e2e "${private_network[@]}"
     else
         skip_job console/e2e "needs chromium"
     fi
