@@ -46,7 +46,7 @@ final class FailoverBench {
             measure(
                     masters,
                     "freeze",
-                    5000,
+                    2000,
                     () -> ShellRunner.must("kill", "-STOP", "" + masters.java(0).pid()),
                     () -> ShellRunner.must("kill", "-CONT", "" + masters.java(0).pid()));
         }

@@ -78,7 +78,7 @@ import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.quorum.MemberHealth;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
@@ -381,7 +381,7 @@ public final class MasterComponent implements MemberComponent {
                                 master -> store.quorum()
                                         .view()
                                         .member(master)
-                                        .filter(member -> member.health() == MemberHealth.DISK_STALLED)
+                                        .filter(QuorumMember::isStalled)
                                         .isPresent(),
                                 node.nodeId(),
                                 (master, own) -> links.to(master, ForwardedService.API, own),

@@ -41,10 +41,10 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     private static final Duration CONNECT = Duration.ofSeconds(10);
 
     private static final Duration FIRST_BYTE = Duration.ofSeconds(20);
-    private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     /** Grace period: after an orderly handover the old master still answers pending requests. */
-    private static final int POLLS_AFTER_REPLACEMENT = 5;
+    private static final int POLLS_AFTER_REPLACEMENT = 25;
 
     private static final int CHUNK = 16 * 1024;
 
@@ -87,7 +87,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     /**
      * Creates a forwarder.
      *
-     * @param stalled whether the disk of a master, by node id, has stopped completing writes
+     * @param stalled whether a master, by node id, can answer no pending request, so that it gets no grace period
      * @param self this master's node id
      * @param selector selects the network links to other masters
      * @param clients creates a client with this master's certificate and a connect timeout
