@@ -19,7 +19,7 @@ build_plain_etcd() {
 
 # dev_bench [NAME...] [--quick] [-o json]
 dev_bench() {
-    local classes=$root/e2e/target/test-classes package missing=() peer
+    local classes=$root/e2e/target/test-classes package missing=() peer xray
     for package in "${bench_packages[@]}"; do
         have dpkg-query && ! has_package "$package" && missing+=("$package")
     done
@@ -39,13 +39,17 @@ dev_bench() {
     if [[ " $* " =~ \ (start|store|failover|files)\  || ${1:--} == -* ]]; then
         [ -x "$peer/benchmark" ] || build_plain_etcd "$peer"
     fi
+    xray=$(cache_dir)/plain-xray-$xray_version/xray
+    if [[ " $* " == *" vpn "* || ${1:--} == -* ]] && [ ! -x "$xray" ]; then
+        JAVA_HOME=$jdk go_build "$root/go/xray" github.com/xtls/xray-core/main "$xray"
+    fi
     # Benchmarks use the tests' fixtures and are built with them, so every test run compiles them.
     need_java && run_maven -q "${build_for_tests[@]}" >&2 || return 1
     mkdir -p "$root/build/bench/data"
     COVEY_XRAY=$(readlink -f "$app/bin/xray") "$jdk/bin/java" -XX:+UseSerialGC -Xmx512m \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
         -Djava.io.tmpdir="$root/build/bench/data" -Dcovey.app="$app" -Dcovey.root="$root" \
-        -Dcovey.bench.etcd="$peer" \
+        -Dcovey.bench.etcd="$peer" -Dcovey.bench.xray="$xray" \
         -Dcovey.bench.classes="$classes" \
         -cp "$classes:$app/lib/*:$(cat "$root/e2e/target/test.classpath")" \
         dev.covey.e2e.bench.BenchMain "$@"

@@ -7,7 +7,7 @@ state=$root/build/state
 # What the program is made of. Test code is not: a change there rebuilds nothing.
 sources() (
     cd "$root" || return
-    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main go/{etcd,fs} docs/openapi.json console \
+    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main go docs/openapi.json console \
         tools/ApiViews.java \
         \( -name node_modules -o -path console/dist -o -path console/target \) -prune \
         -o "$@" 2>/dev/null
@@ -109,12 +109,6 @@ publish() {
     done
 }
 
-# add_xray: puts the core, where it can be had, beside the program.
-add_xray() {
-    local xray
-    xray=$(JAVA_HOME=$jdk find_xray || JAVA_HOME=$jdk get_xray) && ln -sf "$xray" "$app/bin/xray"
-}
-
 # add_site: puts the documentation beside the program, compressed as masters serve it. Covey runs
 # without it, so only ./dev minds a failure.
 add_site() {
@@ -132,11 +126,11 @@ add_site() {
 }
 
 build_all() {
-    local now etcd fs log=$root/build/build.log
+    local now etcd fs xray log=$root/build/build.log
     check_machine
     need_java
     now=$(digest)
-    etcd=$(need_etcd) && fs=$(need_fs) || exit 1
+    etcd=$(need_etcd) && fs=$(need_fs) && xray=$(need_xray) || exit 1
     build_console
     say "building the program"
     run_maven -q -Dquick -pl node -am package >"$log" 2>&1 || {
@@ -147,7 +141,7 @@ build_all() {
     ln -sf "$etcd" "$root/node/target/app/bin/covey-etcd"
     ln -sf "$fs" "$root/node/target/app/bin/covey-fs"
     publish
-    add_xray
+    ln -sf "$xray" "$app/bin/xray"
     # The class caches halve a master's start. The one for workers would take as long again.
     # The pipe carries nothing: it runs both at once, and unlike "&" it lets Ctrl-C end both.
     add_site | "$app/bin/covey-warm" server >/dev/null 2>&1 </dev/null 9>&-

@@ -12,7 +12,7 @@ package_epoch=1767225600
 
 # Fills build/package. docs/releasing.md lists the files.
 dev_package() (
-    local out=$root/build/package version work go node runtime etcd fs
+    local out=$root/build/package version work go node runtime etcd fs xray
     umask 022
     version=$(package_version)
     need_java
@@ -31,11 +31,12 @@ dev_package() (
     add_bill "$out" "$(machine)" "$runtime" "$app"/bin/{covey-etcd,covey-fs,xray} &&
         make_package "$out" "$(machine)" "$version" || exit 1
     if [ "$(machine)" = amd64 ]; then
-        if runtime=$(runtime_for arm64) && etcd=$(need_etcd arm64) && fs=$(need_fs arm64); then
-            set -- "$runtime" "$etcd" "$fs" "$(xray_for arm64)"
+        if runtime=$(runtime_for arm64) && etcd=$(need_etcd arm64) && fs=$(need_fs arm64) &&
+            xray=$(need_xray arm64); then
+            set -- "$runtime" "$etcd" "$fs" "$xray"
             add_bill "$out" arm64 "$@" && make_package "$out" arm64 "$version" "$@" || exit 1
         else
-            say "Cannot get all of a Java runtime, etcd and covey-fs for arm64:" \
+            say "Cannot get all of a Java runtime, etcd, covey-fs and Xray for arm64:" \
                 "its package is left out. Install pip3, or run ./dev package on an arm64 machine."
         fi
     fi
@@ -68,8 +69,7 @@ list_libraries() {
 # licences into the folder, and into the program that is packed next. Expects $work and $version.
 add_bill() {
     local name=$1/covey-linux-$2
-    XRAY_MODULE_VERSION=$xray_module_version node "$root/tools/package/sbom.mjs" \
-        "$name" "$version" "$2" "$app" "$work" "${@:3}" &&
+    node "$root/tools/package/sbom.mjs" "$name" "$version" "$2" "$app" "$work" "${@:3}" &&
         cp "$name.cdx.json" "$app/share/legal/sbom.cdx.json" &&
         cp "$name.licenses.txt" "$app/share/legal/third-party.txt"
 }
@@ -86,13 +86,6 @@ index_release() (
 sign_release() {
     gpg --yes --local-user "$COVEY_SIGNING_KEY" --output "$1/SHA256SUMS.gpg" \
         --detach-sign "$1/SHA256SUMS"
-}
-
-# xray_for ARCHITECTURE: the core for another kind of machine; without it the package has none.
-xray_for() {
-    got_xray "$1" || xray_by_go "$1" || xray_by_zip "$1" ||
-        say "Cannot get the Xray core for $1: that package has none." \
-            "Install Go, or put an 'xray' into its folder bin."
 }
 
 # make_package FOLDER ARCHITECTURE VERSION [RUNTIME ETCD FS [XRAY]]: tarball and .deb. RUNTIME is

@@ -33,12 +33,8 @@ go_version=1.26.8
 go_sha256_amd64=30c2b1bf7dcc88d3eb0a1364e47ddd9128edb3110a30e8a0ef61cd5856b31de7
 go_sha256_arm64=02b36b6787b3ac767668f630e2998df45a3b1f9ffee08d1bf3ef6487cd658d99
 
-xray_min=25
-# Xray-core; the Go module and the release carry the same source under two spellings of one version.
+# What the VPN core of a release must print as its version; go/xray/go.mod pins Xray itself.
 xray_version=26.3.27
-xray_module_version=v1.260327.0
-xray_sha256_amd64=23cd9af937744d97776ee35ecad4972cf4b2109d1e0fe6be9930467608f7c8ae
-xray_sha256_arm64=4d30283ae614e3057f730f67cd088a42be6fdf91f8639d82cb69e48cde80413c
 
 # actionlint checks the workflows in .github.
 actionlint_version=v1.7.12

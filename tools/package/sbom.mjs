@@ -72,10 +72,6 @@ function go(program) {
   // Outside any module, so that no go.mod has a say.
   const run = (...words) => execFileSync("go", words, { cwd: "/", encoding: "utf8" });
   const { Main, Deps = [], GoVersion } = JSON.parse(run("version", "-m", "-json", program));
-  // Xray's own releases record no version.
-  if (basename(program) === "xray" && Main.Version === "(devel)") {
-    Main.Version = process.env.XRAY_MODULE_VERSION;
-  }
   const modules = [Main, ...Deps]
     .map((each) => each.Replace ?? each)
     .filter(({ Path, Version }) => !Path.startsWith("covey.dev/") && Version !== "(devel)")

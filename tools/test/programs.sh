@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Installs the programs that tests drive. Expects $classes, the tests that are to run, and the
-# functions of lib.sh, etcd.sh and xray.sh.
+# functions of lib.sh and go.sh.
 
 # What tests use of a machine; they skip, with a reason, what is not there.
 test_packages=(nftables iproute2 openssh-server openssh-client openssl curl procps iputils-ping
@@ -97,7 +97,8 @@ need_history_checker() {
 
 # Builds the Go programs that are not in the cache, and tells the tests where all of them are.
 export_go_programs() {
-    COVEY_XRAY=$(find_xray || get_xray) COVEY_SING_BOX=$(find_sing_box)
+    COVEY_XRAY=$(need_xray) || exit 1
+    COVEY_SING_BOX=$(find_sing_box)
     COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble) COVEY_MIHOMO=$(find_mihomo)
     etcd=$(need_etcd) && fs=$(need_fs) && COVEY_LINEARIZABILITY=$(need_history_checker) || exit 1
     export COVEY_XRAY COVEY_SING_BOX COVEY_MIHOMO COVEY_S3_SERVER COVEY_PEBBLE COVEY_LINEARIZABILITY

@@ -76,8 +76,9 @@ affected_by_path() {
             console/e2e/real/* | console/e2e/page.ts | console/playwright.browser.ts)
                 echo console ConsoleInBrowserTest GuestInBrowserTest
                 ;;
-            go/etcd/* | tools/etcd.sh) echo store conformance OneMachineTest ;;
+            go/etcd/* | tools/go.sh) echo store conformance OneMachineTest ;;
             */covey-demo | node/src/main/java/*/demo/*) echo DemoTest ;;
+            go/xray/*) echo unit/agent ProtocolsTest VpnServiceTest ;;
             go/fs/*) echo ConfigFilesTest ;;
             tools/gates | tools/GateKeys.java) echo static/compiler GateKeysTest ;;
             console/* | tools/node.sh) echo console ;;

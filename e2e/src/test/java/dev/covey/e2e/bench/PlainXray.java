@@ -11,11 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Starts Xray cores that are configured by hand, as its examples show: VLESS with Reality and Vision, and no counters.
+ * Starts stock Xray cores that are configured by hand, as its examples show: VLESS with Reality and Vision, and no
+ * counters.
  */
 final class PlainXray implements AutoCloseable {
 
-    static final Path PROGRAM = Path.of(System.getenv().getOrDefault("COVEY_XRAY", "xray"));
+    static final Path PROGRAM = Path.of(System.getProperty("covey.bench.xray", "xray"));
     static final String ACCOUNT = "11111111-1111-4111-8111-111111111111";
     static final String SHORT_ID = "ab12";
     static final RealityKeys KEYS = RealityKeys.generate(IdGenerator.secure()::secret);

@@ -11,6 +11,7 @@ import dev.covey.agent.vpn.xray.XrayDriver;
 import dev.covey.agent.vpn.xray.XraySettings;
 import dev.covey.model.json.Json;
 import dev.covey.node.fixtures.FreePorts;
+import dev.covey.node.program.XrayLocator;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -71,7 +72,7 @@ record VpnBench(BenchReport report) {
                 .start();
         TaskRunner tasks = new TaskRunner("bench");
         List<XrayDriver> drivers = IntStream.range(0, hops)
-                .mapToObj(i -> new XraySettings(PlainXray.PROGRAM, directory.resolve("core-" + i)))
+                .mapToObj(i -> new XraySettings(XrayLocator.find().orElseThrow(), directory.resolve("core-" + i)))
                 .map(settings -> new XrayDriver(
                         settings,
                         new HostState(HostPrograms.system(), tasks, Clock.system()),
@@ -119,7 +120,7 @@ record VpnBench(BenchReport report) {
                 median(ofOurs, Round::coreSecondsPerGigabyte),
                 cost,
                 "s/GB",
-                Optional.empty()));
+                Optional.of(BenchTarget.ratioAtMost(1.1))));
     }
 
     private static double median(List<Round> rounds, ToDoubleFunction<Round> figure) {

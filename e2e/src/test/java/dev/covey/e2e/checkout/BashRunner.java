@@ -26,7 +26,7 @@ final class BashRunner {
     static Result withTools(Path root, Map<String, String> environment, String script) {
         String source = """
                 root='%s'
-                for part in versions lib jdk maven node xray etcd build \\
+                for part in versions lib jdk maven node go build \\
                     test/{jobs,summary,selection}; do
                     . '%s'/tools/$part.sh
                 done

@@ -36,7 +36,7 @@ final class FileWritesTest {
                     """,
             "sockets, locks, logs and other files that end with a process",
             """
-                    CoreProcess EventSocket ConfigSocketServer
+                    CoreProcess ReportSocket ConfigSocketServer
                     PodmanService UnconfinedCommand ContainerTrial
                     QemuMachine GuestNetwork HostsFiles ManagedDaemon ProcessWatchdog
                     WatchdogFeed DirectoryLock PackageBuilder HealthServer EmbeddedHttpServer

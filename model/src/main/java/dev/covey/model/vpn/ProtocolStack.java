@@ -67,11 +67,6 @@ public record ProtocolStack(
             return this == WS || this == HTTPUPGRADE;
         }
 
-        /** Whether one connection carries many logins. */
-        public boolean multiplexes() {
-            return this == XHTTP || this == GRPC;
-        }
-
         /** The application protocols that both ends offer in TLS. */
         public List<String> alpn() {
             return upgrades() ? List.of("http/1.1") : List.of("h2", "http/1.1");

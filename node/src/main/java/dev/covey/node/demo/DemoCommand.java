@@ -68,7 +68,7 @@ public final class DemoCommand implements Callable<Integer> {
             FieldChecks.port("--port", port);
         }
         Path xray = XrayLocator.find()
-                .orElseThrow(() -> DemoMachine.failed("The demo needs Xray. Put it on the PATH, or set COVEY_XRAY."));
+                .orElseThrow(() -> DemoMachine.failed("The VPN core is missing. Install Covey's package again."));
         ShutdownHook exit = new ShutdownHook(MAX_END);
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         try {

@@ -221,8 +221,6 @@ public final class DoctorChecks {
         return XrayLocator.find()
                 .map(file -> CheckResult.ok("core", "Xray at " + file))
                 .orElseGet(() -> CheckResult.bad(
-                        "core",
-                        "there is no Xray",
-                        "Put 'xray' on the PATH or name it in COVEY_XRAY, then" + " start the node again."));
+                        "core", "there is no Xray", "Install Covey's package again, then start the node again."));
     }
 }

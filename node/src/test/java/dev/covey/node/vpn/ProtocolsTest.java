@@ -226,6 +226,28 @@ final class ProtocolsTest {
         }
     }
 
+    /** Stock Xray panics at such a name, both in the first packet of a session and in a later one. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDatagramToAnInvalidNameDoesNotCrashTheCore(boolean later) throws Exception {
+        String core = lab.driver.ensureRunning();
+        byte[] packet = HexFormat.of().parseHex("00000003" + "04612e2e62" + "0007" + "00"); // one byte for a..b:7
+        try (VpnApp app = new VpnApp(
+                        SubscriptionFormat.SING_BOX, List.of(lab.admit("ss-128", 8)), directory, text -> text);
+                VpnApp.UdpTunnel hostile = app.associate("ss-128/8");
+                VpnApp.UdpTunnel other = app.associate("ss-128/8")) {
+            if (later) {
+                exchange(hostile, "the first packet");
+            }
+            long before = received("ss-128");
+            hostile.socket().send(new DatagramPacket(packet, packet.length));
+            await().atMost(LONG).until(() -> received("ss-128") > before);
+
+            exchange(other, "an invalid name");
+        }
+        assertThat(lab.driver.ensureRunning()).isEqualTo(core);
+    }
+
     private long received(String inbound) {
         return Objects.requireNonNull(lab.driver.read().orElseThrow().inbounds().get(inbound))
                 .bytes();
@@ -344,9 +366,12 @@ final class ProtocolsTest {
         return lab.udpPeers.getLast();
     }
 
-    /** A stall is not enough. It writes, because Xray's client of Shadowsocks 2022 notices the end only then. */
+    /**
+     * A stall is not enough. It writes, because Xray's client of Shadowsocks 2022 notices the end only then. It then
+     * waits, because Xray's client passes the orderly end of a stream on only after two idle seconds.
+     */
     private static void awaitClosed(Socket socket) throws IOException {
-        socket.setSoTimeout(200);
+        socket.setSoTimeout(2_500);
         await().pollDelay(Duration.ZERO)
                 .atMost(LONG)
                 .ignoreException(SocketTimeoutException.class)

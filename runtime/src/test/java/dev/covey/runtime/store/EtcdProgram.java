@@ -10,7 +10,7 @@ public final class EtcdProgram {
 
     private static final String PROPERTY = "covey.etcd";
     private static final String SCRIPT =
-            "root=$PWD; . tools/versions.sh && . tools/lib.sh && . tools/etcd.sh && need_etcd";
+            "root=$PWD; . tools/versions.sh && . tools/lib.sh && . tools/go.sh && need_etcd";
 
     private EtcdProgram() {}
 

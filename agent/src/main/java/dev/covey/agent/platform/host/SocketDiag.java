@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /**
  * Lists and closes this machine's TCP connections with {@code sock_diag(7)}. Closing requires CAP_NET_ADMIN and a
@@ -31,6 +31,14 @@ public final class SocketDiag {
         /** This process lacks permission. */
         FORBIDDEN
     }
+
+    /**
+     * What the kernel knows about the peer of a connection.
+     *
+     * @param silence the time since its last packet, which may be the answer to a keepalive probe
+     * @param retransmitting whether data has timed out and is still not acknowledged
+     */
+    public record Liveness(TcpFlow flow, Duration silence, boolean retransmitting) {}
 
     private static final int NETLINK_SOCK_DIAG = 4;
     private static final short SOCK_DIAG_BY_FAMILY = 20;
@@ -51,13 +59,16 @@ public final class SocketDiag {
     private static final int REQUEST = HEAD + 56;
     private static final int SOCKET_ID = HEAD + 4;
     private static final int COOKIE = SOCKET_ID + 40;
+    private static final int ESTABLISHED = 1 << 1;
     private static final int EXTENSIONS = HEAD + 2;
-    private static final int INODE = HEAD + 68;
+    private static final int UID = HEAD + 64;
     private static final int ATTRIBUTES = HEAD + 72;
     private static final int ATTRIBUTE_HEAD = 4;
     private static final short INET_DIAG_INFO = 2;
+    private static final int TCPI_RETRANSMITS = ATTRIBUTE_HEAD + 2;
     private static final int TCPI_LAST_DATA_RECV = ATTRIBUTE_HEAD + 52;
     private static final int TCPI_LAST_ACK_RECV = ATTRIBUTE_HEAD + 56;
+    private static final int INODE = HEAD + 68;
     private static final long NO_COOKIE = -1;
     private static final int EPERM = 1;
     private static final int ENOENT = 2;
@@ -76,14 +87,6 @@ public final class SocketDiag {
             }
             long cookie = found.getLong(COOKIE);
             return outcome(error(ask(netlink, SOCK_DESTROY, REQUEST_AND_ACK, flow, cookie)));
-        }
-    }
-
-    /** Returns whether exactly this connection exists. */
-    public boolean exists(TcpFlow flow) throws IOException {
-        try (NetlinkSocket netlink = new NetlinkSocket(NETLINK_SOCK_DIAG)) {
-            ByteBuffer found = ask(netlink, SOCK_DIAG_BY_FAMILY, REQUEST_ONE, flow, NO_COOKIE);
-            return !isError(found) && flow.equals(flow(found, 0));
         }
     }
 
@@ -114,36 +117,46 @@ public final class SocketDiag {
 
     /** Returns the established and half-closed connections on a local port. */
     public List<TcpFlow> listOnPort(int localPort) throws IOException {
-        return list(localPort, Optional.empty());
-    }
-
-    /** Like {@link #listOnPort}, but only those that have received a packet within some time. */
-    public List<TcpFlow> listActiveOnPort(int localPort, Duration within) throws IOException {
-        return list(localPort, Optional.of(within));
-    }
-
-    private static List<TcpFlow> list(int localPort, Optional<Duration> maxIdle) throws IOException {
         List<TcpFlow> found = new ArrayList<>();
-        collect(AF_INET, localPort, maxIdle, found);
-        collect(AF_INET6, localPort, maxIdle, found);
+        for (byte family : new byte[] {AF_INET, AF_INET6}) {
+            ByteBuffer request = request(SOCK_DIAG_BY_FAMILY, REQUEST_AND_DUMP, family, LIVE_STATES);
+            dump(request.putShort(networkOrder(localPort)), (datagram, at) -> found.add(flow(datagram, at)));
+        }
+        found.removeIf(flow -> flow.local().getPort() != localPort);
         return found;
     }
 
-    private static void collect(byte family, int localPort, Optional<Duration> maxIdle, List<TcpFlow> found)
-            throws IOException {
-        ByteBuffer request = request(SOCK_DIAG_BY_FAMILY, REQUEST_AND_DUMP, family, LIVE_STATES);
-        request.putShort(networkOrder(localPort));
-        if (maxIdle.isPresent()) {
-            request.put(EXTENSIONS, (byte) (1 << (INET_DIAG_INFO - 1)));
+    /** Returns the established connections of a user id to any of these peers. The kernel visits all connections. */
+    public List<Liveness> listTo(Set<InetSocketAddress> peers, int user) throws IOException {
+        List<Liveness> found = new ArrayList<>();
+        for (byte family : peers.stream()
+                .map(peer -> peer.getAddress() instanceof Inet4Address ? AF_INET : AF_INET6)
+                .distinct()
+                .toList()) {
+            ByteBuffer request = request(SOCK_DIAG_BY_FAMILY, REQUEST_AND_DUMP, family, ESTABLISHED);
+            dump(request.put(EXTENSIONS, (byte) (1 << (INET_DIAG_INFO - 1))), (datagram, at) -> {
+                TcpFlow flow = flow(datagram, at);
+                if (datagram.getInt(at + UID) == user && peers.contains(flow.remote())) {
+                    found.add(liveness(flow, datagram, at));
+                }
+            });
         }
-        dump(request, (datagram, at) -> {
-            TcpFlow flow = flow(datagram, at);
-            if (flow.local().getPort() == localPort
-                    && (maxIdle.isEmpty()
-                            || idleMillis(datagram, at) <= maxIdle.get().toMillis())) {
-                found.add(flow);
+        return found;
+    }
+
+    /** Reads a message's {@code struct tcp_info} (linux/tcp.h). */
+    private static Liveness liveness(TcpFlow flow, ByteBuffer datagram, int message) {
+        int end = message + datagram.getInt(message);
+        for (int at = message + ATTRIBUTES; at + TCPI_LAST_ACK_RECV + Integer.BYTES <= end; ) {
+            if (datagram.getShort(at + 2) == INET_DIAG_INFO) {
+                long millis = Math.min(
+                        Integer.toUnsignedLong(datagram.getInt(at + TCPI_LAST_DATA_RECV)),
+                        Integer.toUnsignedLong(datagram.getInt(at + TCPI_LAST_ACK_RECV)));
+                return new Liveness(flow, Duration.ofMillis(millis), datagram.get(at + TCPI_RETRANSMITS) != 0);
             }
-        });
+            at += (Math.max(datagram.getShort(at), ATTRIBUTE_HEAD) + 3) & ~3;
+        }
+        return new Liveness(flow, Duration.ZERO, false);
     }
 
     /** Takes the message about one socket, which starts at an offset of a datagram. */
@@ -175,20 +188,6 @@ public final class SocketDiag {
             at += (Math.max(length, HEAD) + 3) & ~3;
         }
         return true;
-    }
-
-    /** Reads a message's {@code struct tcp_info} (linux/tcp.h). A socket that its program has closed may have none. */
-    private static long idleMillis(ByteBuffer datagram, int message) {
-        int end = message + datagram.getInt(message);
-        for (int at = message + ATTRIBUTES; at + TCPI_LAST_ACK_RECV + Integer.BYTES <= end; ) {
-            if (datagram.getShort(at + 2) == INET_DIAG_INFO) {
-                return Math.min(
-                        Integer.toUnsignedLong(datagram.getInt(at + TCPI_LAST_DATA_RECV)),
-                        Integer.toUnsignedLong(datagram.getInt(at + TCPI_LAST_ACK_RECV)));
-            }
-            at += (Math.max(datagram.getShort(at), ATTRIBUTE_HEAD) + 3) & ~3;
-        }
-        return Long.MAX_VALUE;
     }
 
     private static TcpFlow flow(ByteBuffer datagram, int at) throws UnknownHostException {

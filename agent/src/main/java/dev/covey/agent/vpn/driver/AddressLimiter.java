@@ -45,7 +45,6 @@ public final class AddressLimiter {
 
     private Set<Source> refused = Set.of();
     private long refusedAt;
-    private boolean newRefusals;
 
     private record Source(long user, String address) {}
 
@@ -106,19 +105,10 @@ public final class AddressLimiter {
 
     /** Replaces the refusals by those in the answer to a heartbeat. */
     public synchronized void refuse(List<UserAddress> addresses) {
-        Set<Source> now = addresses.stream()
+        refused = addresses.stream()
                 .map(each -> new Source(each.getUser(), each.getAddress()))
                 .collect(Collectors.toSet());
-        newRefusals |= !refused.containsAll(now);
-        refused = now;
         refusedAt = clock.nanos();
-    }
-
-    /** Returns whether the master has refused another address since the previous call. */
-    public synchronized boolean takeNewRefusals() {
-        boolean any = newRefusals;
-        newRefusals = false;
-        return any;
     }
 
     /** Returns whether any user of this worker has a limit. */

@@ -1,61 +1,44 @@
 package dev.covey.agent.vpn.xray;
 
-import dev.covey.agent.platform.host.SocketDiag;
-import dev.covey.agent.platform.host.TcpFlow;
 import dev.covey.agent.vpn.driver.AddressLimiter;
+import dev.covey.agent.vpn.driver.DriverException;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.wire.AccountNumbers;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Enforces users' address limits. It tells the address limiter which connections are active, and closes the connections
- * that the limiter refuses.
+ * that the limiter refuses. Thread-safe.
  */
-final class AddressEnforcer {
+record AddressEnforcer(AddressLimiter limiter, CoreConnections connections) {
     private static final Logger LOG = LoggerFactory.getLogger(AddressEnforcer.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    private final AddressLimiter limiter;
-    private final UserConnections connections;
-    private final ConnectionKiller killer;
-    private long dueAt = Long.MIN_VALUE;
+    /** An address that has carried no data for this long begins to lose its place. */
+    private static final Duration ACTIVE = Duration.ofSeconds(10);
 
-    AddressEnforcer(AddressLimiter limiter, UserConnections connections, ConnectionKiller killer) {
-        this.limiter = limiter;
-        this.connections = connections;
-        this.killer = killer;
-    }
-
-    AddressLimiter limiter() {
-        return limiter;
-    }
-
-    /** Checks a connection that is new or active. Thread-safe. */
-    void check(TcpFlow flow, UserConnections.Owner owner) {
-        if (!limiter.admit(
-                AccountNumbers.user(owner.user()),
-                owner.inbound(),
-                flow.remote().getAddress())) {
-            killer.kill(flow);
-        }
-    }
-
-    /** Checks all active connections if that is due. One thread calls it, once a second. */
-    void sweep(long now) {
-        if (!limiter.hasLimits() || (!limiter.takeNewRefusals() && now < dueAt)) {
-            return;
-        }
-        dueAt = now + INTERVAL.toNanos();
+    /** Checks a client that has a new connection or is active. */
+    void check(CoreClient client) {
+        boolean admitted = HostLiterals.parse(client.address())
+                .map(address -> limiter.admit(AccountNumbers.user(client.account()), client.inbound(), address))
+                .orElse(false);
         try {
-            for (int port : connections.ports()) {
-                new SocketDiag()
-                        .listActiveOnPort(port, INTERVAL.multipliedBy(2))
-                        .forEach(flow -> connections.owners(flow).forEach(owner -> check(flow, owner)));
+            if (!admitted) {
+                connections.close(client);
             }
-        } catch (IOException e) {
-            LOG.warn("cannot list the active connections: {}", e.getMessage());
+        } catch (DriverException e) {
+            LOG.warn("cannot enforce an address limit: {}", e.getMessage());
+        }
+    }
+
+    /** Checks those clients that have not been idle for long. */
+    void checkActive(Map<CoreClient, Duration> idle) {
+        if (limiter.hasLimits()) {
+            idle.entrySet().stream()
+                    .filter(each -> each.getValue().compareTo(ACTIVE) <= 0)
+                    .forEach(each -> check(each.getKey()));
         }
     }
 }

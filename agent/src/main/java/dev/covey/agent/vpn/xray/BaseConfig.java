@@ -58,17 +58,8 @@ final class BaseConfig {
      */
     private static Map<String, Object> policy() {
         Map<String, Object> levels = new TreeMap<>();
-        levels.put(
-                "0",
-                Map.of(
-                        "statsUserUplink",
-                        true,
-                        "statsUserDownlink",
-                        true,
-                        "statsUserOnline",
-                        true,
-                        "connIdle",
-                        IdleTimeouts.MAX / 2));
+        levels.put("0", Map.of("statsUserUplink", true, "statsUserDownlink", true, "connIdle", IdleTimeouts.MAX / 2));
+
         IdleTimeouts.all().forEach(seconds -> levels.put(Integer.toString(seconds), Map.of("connIdle", seconds / 2)));
         return Map.of("levels", levels, "system", Map.of("statsInboundUplink", true, "statsInboundDownlink", true));
     }

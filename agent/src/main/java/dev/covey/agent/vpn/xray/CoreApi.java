@@ -9,9 +9,7 @@ import dev.covey.agent.vpn.xray.v1.AddRuleRequest;
 import dev.covey.agent.vpn.xray.v1.AddUserOperation;
 import dev.covey.agent.vpn.xray.v1.AlterInboundRequest;
 import dev.covey.agent.vpn.xray.v1.Core;
-import dev.covey.agent.vpn.xray.v1.GetAllOnlineUsersRequest;
 import dev.covey.agent.vpn.xray.v1.GetInboundUserRequest;
-import dev.covey.agent.vpn.xray.v1.GetStatsRequest;
 import dev.covey.agent.vpn.xray.v1.HandlerServiceGrpc;
 import dev.covey.agent.vpn.xray.v1.ListInboundsRequest;
 import dev.covey.agent.vpn.xray.v1.ListOutboundsRequest;
@@ -240,27 +238,6 @@ final class CoreApi implements AutoCloseable {
         QueryStatsRequest request =
                 QueryStatsRequest.newBuilder().setPattern(">>>traffic>>>").build();
         return call("read counters", () -> stats().queryStats(request)).getStatList();
-    }
-
-    /** Returns the addresses from which a user is connected. */
-    Set<String> addresses(long user) throws DriverException {
-        GetStatsRequest request = GetStatsRequest.newBuilder()
-                .setName("user>>>" + user + ">>>online")
-                .build();
-        return call("list online users", () -> stats().getStatsOnlineIpList(request))
-                .getIpsMap()
-                .keySet();
-    }
-
-    /** Returns the connected users. */
-    Set<Long> online() throws DriverException {
-        Set<Long> online = new HashSet<>();
-        GetAllOnlineUsersRequest request = GetAllOnlineUsersRequest.getDefaultInstance();
-        for (String name : call("list online users", () -> stats().getAllOnlineUsers(request))
-                .getUsersList()) {
-            CounterName.user(name).ifPresent(online::add);
-        }
-        return online;
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 record CoreHome(Path directory, ManagedDaemon daemon, SocketDirectory sockets) {
     // The paths as the core sees them. A full path could exceed the 107 bytes of a socket address.
     static final String API_IN_CORE = "/proc/self/cwd/api.sock";
+    static final String CONTROL_IN_CORE = "/proc/self/cwd/control.sock";
     static final String EVENTS_IN_CORE = "/proc/self/cwd/../events.sock";
 
     static CoreHome in(Path home) {
@@ -33,6 +34,10 @@ record CoreHome(Path directory, ManagedDaemon daemon, SocketDirectory sockets) {
 
     Path api() {
         return sockets.address("run/api.sock").getPath();
+    }
+
+    Path control() {
+        return sockets.address("run/control.sock").getPath();
     }
 
     Path events() {

@@ -23,9 +23,6 @@ final class CoreProcess {
     private static final Logger LOG = LoggerFactory.getLogger(CoreProcess.class);
     private static final int MAX_LINE_LENGTH = 200;
 
-    /** With splicing, bytes are counted only when a connection ends, too late for data limits. */
-    private static final Map<String, String> ENVIRONMENT = Map.of("XRAY_BUF_SPLICE", "off");
-
     private final Path binary;
     private final CoreHome home;
     private final IdGenerator ids;
@@ -86,8 +83,7 @@ final class CoreProcess {
     /** Starts a core; it is not ready yet. */
     Running start() throws DriverException {
         if (!Files.isExecutable(binary)) {
-            throw new DriverException(
-                    "There is no VPN core at " + binary + ". Install Xray-core, or specify its path.");
+            throw new DriverException("There is no VPN core at " + binary + ". Install Covey's package again.");
         }
         try {
             stop();
@@ -97,8 +93,12 @@ final class CoreProcess {
             Files.deleteIfExists(home.api());
             // The lock may belong to another user if the data directory has moved.
             Files.deleteIfExists(home.api().resolveSibling("api.sock.lock"));
-            Process process = home.daemon()
-                    .start(binary, List.of("run", "-config", home.config().toString()), ENVIRONMENT);
+            List<String> arguments = List.of(
+                    "serve",
+                    "-config=" + home.config(),
+                    "-control=" + CoreHome.CONTROL_IN_CORE,
+                    "-events=" + CoreHome.EVENTS_IN_CORE);
+            Process process = home.daemon().start(binary, arguments, Map.of());
             return new Running(epoch, process.toHandle(), process::isAlive, List.of(), false);
         } catch (IOException | ProblemException e) {
             throw new DriverException("The VPN core cannot be started: " + e.getMessage(), e);

@@ -4,13 +4,10 @@ import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.LocalSite;
 import dev.covey.agent.vpn.driver.PortLayout;
-import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.net.HostPort;
-import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.wire.v1.NextHopItem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -124,22 +121,16 @@ final class CoreRouter {
             reset();
             addOutbounds(api, routing.outbounds());
             replaceRules(api, routing.rules());
-            removeUnused(api, routing.outbounds().keySet(), sources);
+            removeUnused(api, routing.outbounds().keySet());
             applied = routing.rules();
         }
         PortFronts.sync(api, compiler, fronts);
     }
 
-    /**
-     * A multiplexed connection outlives its listener, and goes on opening streams under that listener's tag. With XHTTP
-     * each stream logs in anew, against users that no longer change, so those get no route.
-     */
+    /** A multiplexed connection outlives its listener, and goes on opening streams under that listener's tag. */
     private List<RoutingRules.Source> sources(CoreApi api) throws DriverException {
-        Set<String> open = api.tags();
         List<CoreTag> known = api.tagsSinceStart().stream()
                 .flatMap(tag -> CoreTag.parse(tag).stream())
-                .filter(tag ->
-                        tag.stack().transport() != ProtocolStack.Transport.XHTTP || open.contains(tag.toString()))
                 .toList();
         List<RoutingRules.Source> sources = new ArrayList<>();
         for (InboundConfig inbound : inbounds.values()) {
@@ -149,25 +140,9 @@ final class CoreRouter {
                     .distinct()
                     .sorted()
                     .toList();
-            Optional<NextHopItem> second = inbound.egress()
-                    .chain()
-                    .filter(place -> place.isEntry() && inbound.stack().overTcp(ProtocolStack.Protocol.VLESS))
-                    .flatMap(ChainPosition::next);
-            Optional<ChainRelay> relay =
-                    second.isEmpty() ? Optional.empty() : Optional.of(chainRelay(api, second.get()));
-            sources.add(new RoutingRules.Source(inbound, tags, relay));
+            sources.add(new RoutingRules.Source(inbound, tags));
         }
         return sources;
-    }
-
-    private ChainRelay chainRelay(CoreApi api, NextHopItem hop) throws DriverException {
-        Optional<ChainRelay> open = ChainRelay.find(api.tags(), hop);
-        if (open.isPresent()) {
-            return open.get();
-        }
-        ChainRelay relay = new ChainRelay(MasqueradeRelay.freeLoopbackPort(), hop);
-        api.addInbound(compiler.listener(relay.listener()), Map.of());
-        return relay;
     }
 
     private void addOutbounds(CoreApi api, Map<String, CoreOutbound> wanted) throws DriverException {
@@ -178,20 +153,10 @@ final class CoreRouter {
         }
     }
 
-    private static void removeUnused(CoreApi api, Set<String> outbounds, List<RoutingRules.Source> sources)
-            throws DriverException {
+    private static void removeUnused(CoreApi api, Set<String> outbounds) throws DriverException {
         for (String tag : api.outboundTags()) {
             if (tag.startsWith(CoreOutbound.TAG_PREFIX) && !outbounds.contains(tag)) {
                 api.removeOutbound(tag);
-            }
-        }
-        List<String> relays = sources.stream()
-                .flatMap(source -> source.relay().stream())
-                .map(ChainRelay::tag)
-                .toList();
-        for (String tag : api.tags()) {
-            if (tag.startsWith(ChainRelay.TAG_PREFIX) && !relays.contains(tag)) {
-                api.removeInbound(tag);
             }
         }
     }

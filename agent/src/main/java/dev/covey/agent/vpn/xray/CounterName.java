@@ -14,7 +14,7 @@ record CounterName(Kind kind, String owner, boolean up) {
     }
 
     private static final Pattern TRAFFIC = Pattern.compile("(user|inbound)>>>([^>]+)>>>traffic>>>(uplink|downlink)");
-    private static final Pattern ONLINE = Pattern.compile("(?:user>>>)?([0-9]{1,18})(?:>>>online)?");
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
     static Optional<CounterName> parse(String name) {
         Matcher parts = TRAFFIC.matcher(name);
@@ -27,9 +27,8 @@ record CounterName(Kind kind, String owner, boolean up) {
 
     /** The user number in the name of a counter; empty for the probe user. */
     static Optional<Long> user(String name) {
-        Matcher parts = ONLINE.matcher(name);
-        return parts.matches()
-                ? Optional.of(Long.parseLong(parts.group(1))).filter(user -> user != VpnDriver.PROBE_USER)
+        return NUMBER.matcher(name).matches()
+                ? Optional.of(Long.parseLong(name)).filter(user -> user != VpnDriver.PROBE_USER)
                 : Optional.empty();
     }
 }

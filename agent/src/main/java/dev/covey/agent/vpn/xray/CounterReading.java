@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Converts Xray's raw counters into a {@link TrafficReading}. */
 final class CounterReading {
@@ -17,7 +18,10 @@ final class CounterReading {
 
     private CounterReading() {}
 
-    static TrafficReading of(String core, List<Stat> stats, Map<String, Set<Long>> online) {
+    static TrafficReading of(String core, List<Stat> stats, Set<CoreClient> clients) {
+        Map<String, Set<Long>> online = clients.stream()
+                .collect(Collectors.groupingBy(
+                        CoreClient::inbound, Collectors.mapping(CoreClient::account, Collectors.toSet())));
         CounterReading reading = new CounterReading();
         stats.forEach(reading::add);
         Map<String, TrafficReading.Load> loads = new HashMap<>();

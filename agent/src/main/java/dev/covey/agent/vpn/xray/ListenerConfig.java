@@ -26,7 +26,7 @@ final class ListenerConfig {
 
     /**
      * The core believes X-Forwarded-For unless it is told to require another header, and a client that chose its own
-     * address could not be disconnected. No request can have a header of this name.
+     * address would escape its address limit. No request can have a header of this name.
      */
     private static final List<String> NEVER_TRUSTED = List.of("never:trusted");
 

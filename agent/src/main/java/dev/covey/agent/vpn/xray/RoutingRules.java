@@ -9,7 +9,6 @@ import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.net.CidrBlock;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.model.net.SpecialNetworks;
-import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.TrafficBlocklist;
 import dev.covey.wire.v1.NextHopItem;
 import java.net.InetAddress;
@@ -33,9 +32,8 @@ final class RoutingRules {
      * The listeners of one inbound.
      *
      * @param tags each that it has, had or is about to get
-     * @param relay present at the entry of a chain whose users can have Vision
      */
-    record Source(InboundConfig inbound, List<String> tags, Optional<ChainRelay> relay) {}
+    record Source(InboundConfig inbound, List<String> tags) {}
 
     RoutingRules(Collection<MasqueradeRelay> relays, List<Source> sources, EgressFilter filter) {
         List<InboundConfig> inbounds = sources.stream().map(Source::inbound).toList();
@@ -44,7 +42,7 @@ final class RoutingRules {
         add(Map.of("user", List.of("0")), BaseConfig.PROBE);
         for (Source source : sources) {
             EgressPolicy policy = source.inbound().egress();
-            blockUntraceable(source);
+            blockVacantAccounts(source);
             block(source, policy.blocked());
             if (!policy.isExit()) {
                 policy.chain().flatMap(ChainPosition::next).ifPresent(hop -> forward(source, hop));
@@ -113,14 +111,8 @@ final class RoutingRules {
                 .toList();
     }
 
-    /** Refuses traffic that could not be disconnected or billed later. */
-    private void blockUntraceable(Source source) {
-        ProtocolStack stack = source.inbound().stack();
-        if (stack.transport() == ProtocolStack.Transport.GRPC) {
-            // The core believes an X-Real-IP header, and then knows neither the true address nor any port.
-            add(Map.of("inboundTag", source.tags(), "sourcePort", "0-0"), BaseConfig.BLOCK);
-        }
-        if (stack.keyBytes() > 0) {
+    private void blockVacantAccounts(Source source) {
+        if (source.inbound().stack().keyBytes() > 0) {
             add(Map.of("inboundTag", source.tags(), "user", List.of(VacantAccounts.PATTERN)), BaseConfig.BLOCK);
         }
     }
@@ -178,10 +170,6 @@ final class RoutingRules {
         String next = use(CoreOutbound.toHop(hop, idle));
         // The next listener would unpack a stream to this name, whose destinations these rules have not seen.
         addFor(source, Map.of("domain", List.of("full:v1.mux.cool")), BaseConfig.BLOCK);
-        source.relay().ifPresent(relay -> {
-            add(Map.of("inboundTag", List.of(relay.tag())), next);
-            addFor(source, Map.of("network", "tcp"), use(relay.outbound(idle)));
-        });
         addFor(source, Map.of(), next);
     }
 
@@ -233,13 +221,9 @@ final class RoutingRules {
         return outbound.tag();
     }
 
-    /** The core reports users' connections, so that the driver can close them later. */
     private void addFor(Source source, Map<String, Object> match, String outbound) {
         add(match, outbound);
         rules.getLast().put("inboundTag", source.tags());
-        if (source.inbound().egress().hopCredential().isEmpty()) {
-            rules.getLast().put("webhook", Map.of("url", CoreHome.EVENTS_IN_CORE));
-        }
     }
 
     private void add(Map<String, Object> match, String outbound) {

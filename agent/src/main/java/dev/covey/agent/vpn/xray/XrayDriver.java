@@ -1,8 +1,8 @@
 package dev.covey.agent.vpn.xray;
 
-import dev.covey.agent.platform.host.TcpFlow;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.agent.platform.process.ReportSocket;
 import dev.covey.agent.vpn.driver.AddressLimiter;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
@@ -11,7 +11,9 @@ import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.log.ConnectionLog;
+import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.nodes.HostAlert;
+import dev.covey.model.json.Json;
 import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.OnDemandTimer;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +43,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /** Runs a worker's VPN inbounds and users on Xray-core. The package documentation explains the design. */
 public final class XrayDriver implements VpnDriver {
@@ -50,7 +54,6 @@ public final class XrayDriver implements VpnDriver {
     /** The core's work for each change, or with older ciphers for each connection, grows with the number of users. */
     private static final int MAX_SHADOWSOCKS_USERS = 20_000;
 
-    private static final long SWEEP_NANOS = Duration.ofSeconds(30).toNanos();
     private static final Duration FILTER_CHECK = Duration.ofSeconds(3);
     private static final Duration ALERT_LIFETIME = Duration.ofMinutes(10);
     private static final int MAX_FAILED_READINGS = 20;
@@ -63,29 +66,23 @@ public final class XrayDriver implements VpnDriver {
     private final ConnectionLog log;
     private final List<OnDemandTimer> timers;
     private final TaskRunner tasks;
-    private final Clock clock;
     private final CoreSupervisor supervisor;
     private final AddressEnforcer addresses;
-    private final UserConnections connections = new UserConnections();
-    private final ConnectionKiller killer = new ConnectionKiller();
-    private final FlowLocator locator = new FlowLocator();
-    private final UdpSessions udp;
+    private final CoreConnections connections;
     private final VacantAccounts vacant;
-    private final RemovedUserMonitor monitor = new RemovedUserMonitor();
 
     private final Map<String, Set<CoreTag>> tags = new HashMap<>();
     private final Map<String, Set<Long>> admitted = new HashMap<>();
-    private volatile Optional<String> strayConnectionWarning = Optional.empty();
     private final AtomicBoolean routingStale = new AtomicBoolean();
     private volatile List<HostAlert> alerts = List.of();
     private volatile Runnable listener = () -> {};
     /** The core whose last reading found no user online. */
     private volatile String quietCore = "";
 
+    private volatile boolean connectedSinceReading;
     private volatile Map<Long, Bytes> lastCounters = Map.of();
-    private @Nullable EventSocket events;
+    private @Nullable ReportSocket events;
     private String core = "";
-    private long sweptAt;
     private int failedReadings;
 
     /** Creates a driver. The core does not start until {@link #ensureRunning}. */
@@ -96,12 +93,11 @@ public final class XrayDriver implements VpnDriver {
         this.filter = new EgressFilter(host, home.daemon(), home.trafficClasses(), settings.ownPorts());
         this.router = new CoreRouter(compiler, filter, ids);
         this.log = new ConnectionLog(home.connectionLog(), clock, ConnectionLog.MAX_BYTES);
-        this.udp = new UdpSessions(host, home.daemon(), clock);
         this.vacant = new VacantAccounts(ids);
         this.tasks = tasks;
-        this.clock = clock;
         this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
-        this.addresses = new AddressEnforcer(new AddressLimiter(clock), connections, killer);
+        this.connections = new CoreConnections(home);
+        this.addresses = new AddressEnforcer(new AddressLimiter(clock), connections);
         this.timers = List.of(
                 tasks.whileNeeded(ConnectionLog.FLUSH_INTERVAL, log::flush),
                 tasks.whileNeeded(FILTER_CHECK, this::refreshFilter),
@@ -113,7 +109,6 @@ public final class XrayDriver implements VpnDriver {
         ManagedDaemon daemon = new ManagedDaemon("xray", home);
         daemon.stop();
         EgressFilter.removeTable(daemon);
-        UdpSessions.removeTable(daemon);
     }
 
     private boolean refreshFilter() {
@@ -152,7 +147,6 @@ public final class XrayDriver implements VpnDriver {
         String running = supervisor.ensureRunning().core().epoch();
         if (!running.equals(core)) {
             core = running;
-            connections.clear();
             tags.clear();
             admitted.clear();
             router.reset();
@@ -160,12 +154,6 @@ public final class XrayDriver implements VpnDriver {
         }
         if (routingStale.getAndSet(false)) {
             router.apply(api());
-        }
-        if (udp.takeEscaped()) {
-            for (CoreTag tag :
-                    openTags().filter(each -> each.stack().usesUdpPort()).toList()) {
-                reopen(tag, Map.of(), List.of());
-            }
         }
         return running;
     }
@@ -193,28 +181,29 @@ public final class XrayDriver implements VpnDriver {
             return;
         }
         try {
-            events = new EventSocket(home.events(), tasks, this::opened, log);
+            events = new ReportSocket(home.events(), tasks, this::opened);
         } catch (IOException e) {
             throw new DriverException(
                     "The core cannot report connections: " + home.events() + ": " + e.getMessage(), e);
         }
     }
 
-    private void opened(TcpFlow reported, UserConnections.Owner owner, CoreTag source) {
-        if (source.stack().usesUdpPort() && reported.local().getAddress().isAnyLocalAddress()) {
-            udp.opened(reported.remote(), source.port(), owner);
-            if (!connections.opened(reported, owner, false, clock.nanos())) {
-                udp.cut(owner.inbound(), List.of(owner.user()));
-            }
-            return;
-        }
-        // The connection may have ended already, but its bytes must still be read.
-        List<TcpFlow> flows = locator.locate(reported, source.port());
-        for (TcpFlow flow : flows.isEmpty() ? List.of(reported) : flows) {
-            if (!connections.opened(flow, owner, source.stack().transport().multiplexes(), clock.nanos())) {
-                killer.kill(flow);
-            }
-            addresses.check(flow, owner);
+    /** Takes the core's report of a new connection. Its destination goes only to the connection log. */
+    private void opened(String report) {
+        try {
+            JsonNode event = Json.readTree(report.getBytes(StandardCharsets.ISO_8859_1));
+            CoreClient.parse(event).ifPresent(client -> {
+                if (!event.path("outbound").asString("").equals(BaseConfig.BLOCK)) {
+                    log.record(
+                            client.inbound(),
+                            client.account(),
+                            event.path("target").asString(""));
+                }
+                connectedSinceReading = true;
+                addresses.check(client);
+            });
+        } catch (ProblemException e) {
+            LOG.warn("cannot parse a connection event from the core");
         }
     }
 
@@ -237,10 +226,7 @@ public final class XrayDriver implements VpnDriver {
             served.merge(tag.id(), new Served(tag.fingerprint(), users), (_, _) -> new Served("", users));
         }
         // The core may have carried out a removal whose answer came too late.
-        connections.users().forEach((inbound, users) -> {
-            users.removeAll(admitted.getOrDefault(inbound, Set.of()));
-            disconnect(inbound, users);
-        });
+        closeUnauthorized();
         return served;
     }
 
@@ -255,8 +241,6 @@ public final class XrayDriver implements VpnDriver {
         if (before.contains(tag)) {
             remove(api, tag);
         }
-        connections.admit(inbound.id(), users.keySet());
-        monitor.unwatch(users.keySet());
         api.addInbound(compiled, users);
         tagsOf(inbound.id()).add(tag);
         admitted.put(inbound.id(), new HashSet<>(users.keySet()));
@@ -266,10 +250,7 @@ public final class XrayDriver implements VpnDriver {
             }
         }
         router.apply(api);
-        if (!before.isEmpty() && inbound.stack().transport() == ProtocolStack.Transport.XHTTP) {
-            // The old listener's connections have no route any more.
-            killer.kill(connections.takeAll(inbound.id()));
-        }
+        closeUnauthorized();
         timers.forEach(OnDemandTimer::start);
     }
 
@@ -319,31 +300,24 @@ public final class XrayDriver implements VpnDriver {
 
     private void remove(CoreApi api, CoreTag tag) throws DriverException {
         api.removeInbound(tag.toString());
+        XhttpConnections.close(tag);
         tagsOf(tag.id()).remove(tag);
     }
 
     @Override
     public void close(String inbound) throws DriverException {
         CoreApi api = api();
-        Set<CoreTag> gone = Set.copyOf(tagsOf(inbound));
-        for (CoreTag tag : gone) {
+        for (CoreTag tag : Set.copyOf(tagsOf(inbound))) {
             remove(api, tag);
         }
         tags.remove(inbound);
         admitted.remove(inbound);
-        killer.kill(connections.close(inbound));
-        // Unless the port is shared, its remaining connections belong to this inbound.
-        gone.stream()
-                .filter(tag -> openTags().noneMatch(other -> other.port() == tag.port()))
-                .forEach(tag -> killer.kill(killer.listOnPort(tag.port())));
+        closeUnauthorized();
     }
 
     @Override
     public void addUsers(String inbound, Map<Long, String> users) throws DriverException {
         CoreApi api = api();
-        connections.admit(inbound, users.keySet());
-        monitor.unwatch(users.keySet());
-        udp.admit(users.keySet());
         Set<Long> present = admitted.getOrDefault(inbound, Set.of());
         for (CoreTag tag : List.copyOf(tagsOf(inbound))) {
             checkSize(tag, present.size() + users.size());
@@ -355,6 +329,9 @@ public final class XrayDriver implements VpnDriver {
             vacant.remove(
                     api, tag, users.keySet().stream().filter(present::contains).toList());
             api.addUsers(tag.toString(), users);
+        }
+        if (users.keySet().stream().anyMatch(present::contains)) {
+            closeUnauthorized();
         }
         admitted.computeIfAbsent(inbound, _ -> new HashSet<>()).addAll(users.keySet());
     }
@@ -371,19 +348,17 @@ public final class XrayDriver implements VpnDriver {
             vacant.remove(api, tag, users);
         }
         admitted.getOrDefault(inbound, Set.of()).removeAll(users);
-        disconnect(inbound, users);
+        closeUnauthorized();
     }
 
-    private void disconnect(String inbound, Collection<Long> users) {
-        for (Long user : users) {
-            killer.kill(connections.expel(new UserConnections.Owner(user, inbound)));
+    /** A stale core may be too old for this. Its restart after the next reading closes all connections. */
+    private void closeUnauthorized() throws DriverException {
+        if (supervisor
+                .runningCore()
+                .filter(handle -> !handle.core().staleSettings().isEmpty())
+                .isEmpty()) {
+            connections.closeUnauthorized();
         }
-        if (!users.isEmpty() && !udp.cut(inbound, users)) {
-            listener.run();
-        }
-        monitor.watch(users.stream()
-                .filter(u -> admitted.values().stream().noneMatch(a -> a.contains(u)))
-                .toList());
     }
 
     @Override
@@ -398,7 +373,7 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public boolean isQuiet() {
-        return connections.isEmpty()
+        return !connectedSinceReading
                 && supervisor
                         .runningCore()
                         .filter(handle -> handle.core().epoch().equals(quietCore))
@@ -407,17 +382,17 @@ public final class XrayDriver implements VpnDriver {
 
     private Optional<TrafficReading> read(CoreSupervisor.CoreHandle handle) {
         try {
+            connectedSinceReading = false;
+            // A stale core is about to be restarted, and may be too old to list its clients.
+            Map<CoreClient, Duration> clients =
+                    handle.core().staleSettings().isEmpty() ? connections.clients() : Map.of();
             TrafficReading reading =
-                    CounterReading.of(handle.core().epoch(), handle.api().counters(), connections.users());
+                    CounterReading.of(handle.core().epoch(), handle.api().counters(), clients.keySet());
             failedReadings = 0;
-            // The agent does not know the connections that were opened before it started.
-            boolean quiet = connections.isEmpty()
-                    && reading.users().equals(lastCounters)
-                    && handle.api().online().isEmpty();
+            quietCore = clients.isEmpty() && reading.users().equals(lastCounters) ? reading.core() : "";
             lastCounters = reading.users();
-            quietCore = quiet ? reading.core() : "";
-            sweepConnections(handle, reading);
-            addresses.sweep(clock.nanos());
+            addresses.checkActive(clients);
+            processes.trimLog();
             restartIfStale(handle);
             return Optional.of(reading);
         } catch (DriverException e) {
@@ -456,25 +431,6 @@ public final class XrayDriver implements VpnDriver {
         return alerts;
     }
 
-    private void sweepConnections(CoreSupervisor.CoreHandle current, TrafficReading reading) {
-        long now = clock.nanos();
-        List<Long> growing = monitor.next(reading);
-        if (!growing.isEmpty()) {
-            udp.suspect(growing);
-            StrayConnectionSweeper sweeper = new StrayConnectionSweeper(current.api(), connections, killer);
-
-            growing.forEach(user -> strayConnectionWarning = sweeper.sweep(user));
-            listener.run();
-        }
-        if (now - sweptAt > SWEEP_NANOS) {
-            sweptAt = now;
-            processes.trimLog();
-            Set<TcpFlow> living = new HashSet<>();
-            connections.ports().forEach(port -> living.addAll(killer.listOnPort(port)));
-            connections.keepOnly(living, now);
-        }
-    }
-
     @Override
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(filter.warnings());
@@ -485,9 +441,7 @@ public final class XrayDriver implements VpnDriver {
                 .ifPresent(old -> warnings.add(
                         "The VPN core still runs the previous version of Xray. At a quiet time, run 'kill %d' on this node; users then reconnect."
                                 .formatted(old.process().pid())));
-        killer.warning().ifPresent(warnings::add);
         log.warning().ifPresent(warnings::add);
-        strayConnectionWarning.ifPresent(warnings::add);
         supervisor.problem().ifPresent(warnings::add);
         return warnings;
     }
@@ -498,21 +452,12 @@ public final class XrayDriver implements VpnDriver {
         supervisor.stop(end);
         if (end == StopMode.ENDS) {
             filter.remove();
-            udp.remove();
         }
         log.flush();
-        closeEvents();
-        home.sockets().close();
-    }
-
-    private void closeEvents() {
-        try {
-            if (events != null) {
-                events.close();
-            }
-        } catch (IOException e) {
-            LOG.debug("cannot close the event socket", e);
+        if (events != null) {
+            events.close();
         }
+        home.sockets().close();
     }
 
     private Set<CoreTag> tagsOf(String inbound) {

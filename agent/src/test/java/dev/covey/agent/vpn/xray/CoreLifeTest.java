@@ -52,10 +52,11 @@ final class CoreLifeTest extends XrayFixture {
         String core = driver.ensureRunning();
         InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
-        // The core does not count 127.0.0.1 among the addresses of its users.
-        VpnClient.Profile elsewhere = profile(inbound, ONE).from("127.0.0.9");
-        try (VpnClient client = VpnClient.xray(xray, directory, elsewhere);
+        try (VpnClient client = client(inbound, ONE);
+                VpnClient neighbour = client(inbound, TWO);
+                Socket spared = neighbour.connect(lab.echo().port());
                 Socket living = client.connect(lab.echo().port())) {
+            echo(spared, 10);
             echo(living, 10_000);
             driver.stop(VpnDriver.StopMode.GOES_ON);
             echo(living, 10_000);
@@ -65,12 +66,10 @@ final class CoreLifeTest extends XrayFixture {
                     .isEqualTo(Map.of("a", new VpnDriver.Served(inbound.fingerprint(), Map.of(1L, ONE, 2L, TWO))));
             assertThat(counted(1)).isEqualTo(new Bytes(20_000, 20_000));
 
-            // This connection was reported to the driver before; it is found by exclusion.
+            // Both connections come from one address, and this driver has seen neither being opened.
             driver.removeUsers("a", List.of(1L));
-            await().atMost(LONG).until(() -> {
-                var _ = driver.read();
-                return !goesOn(living);
-            });
+            assertCut(living);
+            echo(spared, 10);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.covey.agent.vpn.xray;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.agent.platform.host.HostPrograms;
@@ -67,7 +66,7 @@ final class SharedAddressTest {
             assertGrows("b");
 
             driver.removeUsers("a", List.of(1L));
-            assumeTrue(driver.warnings().isEmpty(), "skipped: " + driver.warnings());
+
             await().atMost(LONG).until(() -> !one.isAlive());
             assertGrows("b");
             assertThat(two.isAlive()).isTrue();

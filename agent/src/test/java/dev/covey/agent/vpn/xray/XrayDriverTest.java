@@ -3,18 +3,30 @@ package dev.covey.agent.vpn.xray;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.agent.platform.host.SocketDiag;
 import dev.covey.agent.vpn.driver.AddressLimiter;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.ProtocolStack;
+import dev.covey.model.vpn.ProtocolStack.Protocol;
+import dev.covey.model.vpn.ProtocolStack.Security;
+import dev.covey.model.vpn.ProtocolStack.Transport;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.EndpointItems;
+import dev.covey.wire.XrayOutbound;
 import dev.covey.wire.v1.EgressItem;
+import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.UserItem;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,11 +95,12 @@ final class XrayDriverTest extends XrayFixture {
                             .map(reading -> reading.inbounds().get("a"))
                             .filter(load -> load.users().size() == 2)
                             .isPresent());
-            VpnDriver other = driver();
-            other.ensureRunning();
-            other.served();
-            other.removeUsers("a", List.of(1L));
+            CoreHome home = CoreHome.in(directory.resolve("core"));
+            var other =
+                    new CoreSupervisor(new CoreProcess(xray, home, IdGenerator.secure()), home, tasks, Clock.system());
+            other.ensureRunning().api().removeUsers(CoreTag.of(inbound).toString(), List.of(1L));
             other.stop(VpnDriver.StopMode.GOES_ON);
+            home.sockets().close();
             echo(cut, 1_000);
 
             driver.served();
@@ -109,6 +122,62 @@ final class XrayDriverTest extends XrayFixture {
             assertThat(counted(1).up()).isGreaterThan(1_000_000);
             driver.removeUsers("a", List.of(1L));
             assertCut(inner);
+        }
+    }
+
+    /** The kernel forwards this traffic, past Xray's own counters. */
+    @Test
+    void aSplicedDownloadIsCountedToTheByteWhileItsConnectionIsOpen() throws Exception {
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        driver.open(inbound, Map.of(1L, ONE));
+        // To Vision, the echo of these records is a TLS 1.3 server's hello and its first data.
+        byte[] hello =
+                HexFormat.of().parseHex("160303005502" + "00".repeat(38) + "1301" + "00".repeat(38) + "002b00020304");
+        byte[] data = HexFormat.of().parseHex("170303000100");
+        int bulk = 8_000_000;
+
+        try (VpnClient client = client(inbound, ONE);
+                Socket socket = client.connect(lab.echo().port())) {
+            for (byte[] record : List.of(hello, data, data)) {
+                socket.getOutputStream().write(record);
+                assertThat(socket.getInputStream().readNBytes(record.length)).isEqualTo(record);
+            }
+            echo(socket, bulk);
+
+            long total = hello.length + 2L * data.length + bulk;
+            await().atMost(LONG).untilAsserted(() -> assertThat(counted(1)).isEqualTo(new Bytes(total, total)));
+            // The second line, "wchar: N", leaves out what was spliced. Uploads are never spliced.
+            String written =
+                    Files.readAllLines(Path.of("/proc/" + core().pid() + "/io")).get(1);
+            assertThat(Long.parseLong(written.split(" ", -1)[1])).isLessThan(2L * bulk);
+            driver.removeUsers("a", List.of(1L));
+            assertCut(socket);
+        }
+    }
+
+    @Test
+    void aMultiplexedConnectionOpensNoStreamWithAReplacedCredential() throws Exception {
+        ProtocolStack stack = new ProtocolStack(Protocol.VMESS, Transport.WS, Security.NONE, "/x", "");
+        InboundConfig inbound = InboundConfig.of(InboundItem.newBuilder()
+                .setId("a")
+                .setProtocol("stack")
+                .setStack(EndpointItems.item(stack))
+                .setPort(RealCore.freePort())
+                .setEgress(EgressItem.newBuilder().addAllowedNetworks("127.0.0.1"))
+                .build());
+        driver.ensureRunning();
+        driver.open(inbound, Map.of(1L, ONE));
+        var outbound = XrayOutbound.of(
+                new InboundEndpoint("127.0.0.1", inbound.port(), stack, "localhost", "", "", "", ""),
+                stack.account(ONE));
+        outbound.putObject("mux").put("enabled", true);
+
+        try (VpnClient client = VpnClient.withOutbound(xray, directory, outbound)) {
+            await().atMost(LONG).until(() -> client.works(lab.echo().port()));
+            driver.addUsers("a", Map.of(1L, TWO));
+
+            assertThat(client.works(lab.echo().port())).isFalse();
         }
     }
 
@@ -241,11 +310,12 @@ final class XrayDriverTest extends XrayFixture {
             }
             echo(other, 10);
 
-            SocketDiag sockets = new SocketDiag();
+            CoreHome home = CoreHome.in(directory.resolve("core"));
             await("open connections become inactive")
                     .atMost(LONG)
-                    .until(() -> sockets.listActiveOnPort(inbound.port(), Duration.ofMillis(200))
-                            .isEmpty());
+                    .until(() -> new CoreConnections(home)
+                            .clients().values().stream().allMatch(idle -> idle.toMillis() > 200));
+            home.sockets().close();
             echo(kept, 10);
 
             limiter.refuse(limiter.report());

@@ -2,7 +2,6 @@ package dev.covey.agent.vpn.xray;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
@@ -156,8 +155,6 @@ abstract class XrayFixture {
     }
 
     void assertCut(Socket socket) {
-        boolean warned = !driver.warnings().isEmpty();
-        assumeTrue(!warned, "skipped: " + driver.warnings());
         await().atMost(LONG).until(() -> !goesOn(socket));
     }
 

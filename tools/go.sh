@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Builds the Go programs in go/etcd and go/fs, pinned by go.mod and go.sum. Expects $root.
+# Builds the Go programs in go/, pinned by go.mod and go.sum. Expects $root.
 
 # Prints a Go compiler that is new enough; fetches the pinned one if the machine has none.
 need_go() {
@@ -28,26 +28,21 @@ go_build() {
     return 1
 }
 
-# need_etcd [ARCHITECTURE]: prints where the program is; builds it once for each version.
-need_etcd() {
-    local arch=${1:-$(machine)} program
-    program=$(cache_dir)/etcd-$(cat "$root"/go/etcd/* | sha256sum | cut -c-12)-$arch/covey-etcd
+# need_go_program FOLDER NAME [ARCHITECTURE]: prints where the program from go/FOLDER is. It is
+# built once for each version of its sources.
+need_go_program() {
+    local arch=${3:-$(machine)} program
+    program=$(cache_dir)/$1-$(cat "$root/go/$1"/* | sha256sum | cut -c-12)-$arch/$2
     [ -x "$program" ] || {
-        say "building etcd for $arch (Go module proxy; takes two minutes)"
-        go_build "$root/go/etcd" . "$program" "$arch"
-    } || die "Cannot build etcd, which masters need. Check that this machine" \
-        "reaches the Go module proxy (or set GOPROXY), or install a package of Covey instead."
+        say "building $2 for $arch (Go module proxy; takes up to two minutes)"
+        go_build "$root/go/$1" . "$program" "$arch"
+    } || die "Cannot build $2. Check that this machine reaches the Go module proxy" \
+        "(or set GOPROXY), or install a package of Covey instead."
     echo "$program"
 }
 
-# need_fs [ARCHITECTURE]: the same for the program that mounts the configuration files.
-need_fs() {
-    local arch=${1:-$(machine)} program
-    program=$(cache_dir)/fs-$(cat "$root"/go/fs/* | sha256sum | cut -c-12)-$arch/covey-fs
-    [ -x "$program" ] || {
-        say "building covey-fs for $arch (Go module proxy)"
-        go_build "$root/go/fs" . "$program" "$arch"
-    } || die "Cannot build covey-fs. Check that this machine reaches the" \
-        "Go module proxy (or set GOPROXY), or install a package of Covey instead."
-    echo "$program"
-}
+# The database, the program that mounts the configuration files, and the VPN core. Each function
+# takes an optional architecture.
+need_etcd() { need_go_program etcd covey-etcd "${1:-}"; }
+need_fs() { need_go_program fs covey-fs "${1:-}"; }
+need_xray() { need_go_program xray xray "${1:-}"; }

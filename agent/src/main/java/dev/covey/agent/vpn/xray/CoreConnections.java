@@ -1,0 +1,47 @@
+package dev.covey.agent.vpn.xray;
+
+import dev.covey.agent.platform.process.ControlSocket;
+import dev.covey.agent.vpn.driver.DriverException;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Lists and closes users' connections, which the core tracks for all protocols. {@code go/xray/agent.go} defines the
+ * messages. Blocking and thread-safe.
+ */
+record CoreConnections(CoreHome home) {
+
+    /** Returns the clients that have had a connection in the last ten seconds, and how long each has been idle. */
+    Map<CoreClient, Duration> clients() throws DriverException {
+        Map<CoreClient, Duration> clients = new HashMap<>();
+        for (JsonNode each : ask(Map.of("action", "list")).path("clients")) {
+            CoreClient.parse(each)
+                    .ifPresent(client -> clients.put(
+                            client, Duration.ofMillis(each.path("idleMillis").asLong(0))));
+        }
+        return clients;
+    }
+
+    /** Closes the connections of one client. The client can connect again. */
+    void close(CoreClient client) throws DriverException {
+        ask(Map.of("action", "closeClient", "client", client.toJson()));
+    }
+
+    /** Closes every connection whose inbound, user or credential the core no longer has. */
+    void closeUnauthorized() throws DriverException {
+        ask(Map.of("action", "closeUnauthorized"));
+    }
+
+    private JsonNode ask(Map<String, ?> request) throws DriverException {
+        try {
+            return Json.readObject(Json.utf8(new ControlSocket(home.control()).ask(Json.text(request))));
+        } catch (IOException | ProblemException e) {
+            throw new DriverException("The VPN core did not answer about its connections: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package main
+
+// This file has the two sockets between the core and the agent. Each message is one line of JSON.
+// The agent's side is in the classes CoreConnections and XrayDriver.
+
+import (
+	"bufio"
+	"encoding/json"
+	"net"
+	"os"
+	"time"
+)
+
+const (
+	agentTimeout     = 10 * time.Second
+	maxRequestBytes  = 4 << 10
+	maxListedClients = 80_000 // the agent reads at most 16 MiB
+	maxWaitingEvents = 8192
+)
+
+// request is the one message that the agent sends on a connection to the control socket.
+type request struct {
+	Action string   `json:"action"` // list, closeClient or closeUnauthorized
+	Client clientID `json:"client"` // for closeClient
+}
+
+// response is sent once the action is done. A request that is not understood gets none.
+type response struct {
+	Clients []clientStatus `json:"clients"` // for list
+}
+
+type clientStatus struct {
+	clientID
+	IdleMillis int64 `json:"idleMillis"`
+}
+
+// event reports a new connection.
+type event struct {
+	clientID
+	Target   string `json:"target"`   // such as tcp:example.org:443
+	Outbound string `json:"outbound"` // the tag that the routing rules chose
+}
+
+// listenForRequests serves the control socket in the background. Its directory must be private.
+func listenForRequests(path string, t *tracker) error {
+	os.Remove(path)
+	listener, err := net.Listen("unix", path)
+	if err != nil {
+		return err
+	}
+	go func() {
+		for {
+			if conn, err := listener.Accept(); err == nil {
+				go answer(conn, t)
+			} else {
+				time.Sleep(100 * time.Millisecond) // the process has run out of files
+			}
+		}
+	}()
+	return nil
+}
+
+func answer(conn net.Conn, t *tracker) {
+	defer conn.Close()
+	conn.SetDeadline(time.Now().Add(agentTimeout))
+	var asked request
+	line, err := bufio.NewReaderSize(conn, maxRequestBytes).ReadSlice('\n')
+	if err != nil || json.Unmarshal(line, &asked) != nil {
+		return
+	}
+	var result response
+	switch asked.Action {
+	case "list":
+		all := t.list()
+		result.Clients = all[:min(len(all), maxListedClients)]
+	case "closeClient":
+		t.closeClient(asked.Client)
+	case "closeUnauthorized":
+		t.closeUnauthorized()
+	default:
+		return
+	}
+	json.NewEncoder(conn).Encode(result)
+}
+
+// startReporter returns a function that sends an event to the agent without waiting. Events are
+// dropped while the agent is away or far behind, because users must be served without it.
+func startReporter(path string) func(event) {
+	waiting := make(chan *event, maxWaitingEvents)
+	go func() {
+		var conn net.Conn
+		for next := range waiting {
+			if conn != nil && send(conn, next) {
+				continue
+			}
+			if conn, _ = net.Dial("unix", path); conn != nil {
+				send(conn, next)
+			}
+		}
+	}()
+	return func(next event) {
+		select {
+		case waiting <- &next:
+		default:
+		}
+	}
+}
+
+// send closes the connection if it fails, because part of a line may have been written.
+func send(conn net.Conn, next *event) bool {
+	conn.SetWriteDeadline(time.Now().Add(agentTimeout))
+	if json.NewEncoder(conn).Encode(next) != nil {
+		conn.Close()
+		return false
+	}
+	return true
+}

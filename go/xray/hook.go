@@ -1,0 +1,95 @@
+package main
+
+import (
+	"context"
+	"errors"
+
+	"github.com/xtls/xray-core/app/dispatcher"
+	"github.com/xtls/xray-core/common"
+	"github.com/xtls/xray-core/common/net"
+	"github.com/xtls/xray-core/common/serial"
+	"github.com/xtls/xray-core/core"
+	"github.com/xtls/xray-core/features/inbound"
+	"github.com/xtls/xray-core/features/outbound"
+	"github.com/xtls/xray-core/features/policy"
+	"github.com/xtls/xray-core/features/routing"
+	"github.com/xtls/xray-core/features/stats"
+	"github.com/xtls/xray-core/transport"
+	"google.golang.org/protobuf/types/known/emptypb"
+)
+
+// checkedDispatcher is Xray's dispatcher, except that an invalid destination is an error. Xray's
+// would panic, and a user of Shadowsocks 2022 can send such a destination in a UDP packet.
+type checkedDispatcher struct{ dispatcher.DefaultDispatcher }
+
+func (d *checkedDispatcher) Dispatch(
+	ctx context.Context, to net.Destination,
+) (*transport.Link, error) {
+	if !to.IsValid() {
+		return nil, errors.New("invalid destination")
+	}
+	return d.DefaultDispatcher.Dispatch(ctx, to)
+}
+
+// Xray creates each of its parts from a message, by the message's type. This part has no settings.
+func init() {
+	common.Must(common.RegisterConfig(&emptypb.Empty{}, func(context.Context, any) (any, error) {
+		return &checkedDispatcher{}, nil
+	}))
+}
+
+// newTrackedInstance puts a tracker between Xray's dispatcher and its outbounds. Every TCP
+// connection, multiplexed stream and UDP session of every protocol passes that point after its
+// login and its routing.
+func newTrackedInstance(config *core.Config, report func(event)) (*core.Instance, *tracker, error) {
+	for i, part := range config.App {
+		if part.Type == serial.GetMessageType(&dispatcher.Config{}) {
+			config.App[i] = serial.ToTypedMessage(&emptypb.Empty{})
+		}
+	}
+	instance, err := core.New(config)
+	if err != nil {
+		return nil, nil, err
+	}
+	t := &tracker{
+		accounts: newAccounts(instance.GetFeature(inbound.ManagerType()).(inbound.Manager)),
+		report:   report,
+		clients:  map[clientID]*client{},
+	}
+	return instance, t, instance.GetFeature(routing.DispatcherType()).(*checkedDispatcher).Init(
+		&dispatcher.Config{},
+		trackedOutbounds{instance.GetFeature(outbound.ManagerType()).(outbound.Manager), t},
+		instance.GetFeature(routing.RouterType()).(routing.Router),
+		instance.GetFeature(policy.ManagerType()).(policy.Manager),
+		instance.GetFeature(stats.ManagerType()).(stats.Manager))
+}
+
+type trackedOutbounds struct {
+	outbound.Manager
+	tracker *tracker
+}
+
+func (m trackedOutbounds) GetHandler(tag string) outbound.Handler {
+	return m.wrap(m.Manager.GetHandler(tag))
+}
+
+func (m trackedOutbounds) GetDefaultHandler() outbound.Handler {
+	return m.wrap(m.Manager.GetDefaultHandler())
+}
+
+func (m trackedOutbounds) wrap(handler outbound.Handler) outbound.Handler {
+	if handler == nil {
+		return nil
+	}
+	return trackedOutbound{handler, m.tracker}
+}
+
+type trackedOutbound struct {
+	outbound.Handler
+	tracker *tracker
+}
+
+// Dispatch returns when the connection has ended.
+func (h trackedOutbound) Dispatch(ctx context.Context, link *transport.Link) {
+	h.tracker.serve(ctx, link, h.Handler)
+}
