@@ -19,6 +19,7 @@ export interface AddDomainRequest {
   port?: number | null;
   passthrough?: boolean | null;
   allowHttp?: boolean | null;
+  redirectTo?: string | null;
   directory?: string | null;
   email?: string | null;
   agree?: boolean | null;
@@ -574,6 +575,9 @@ export interface CreateClusterRequest {
   healthTimeoutSeconds?: number;
   stickySessions?: boolean;
   proxyProtocol?: "off" | "v1" | "v2";
+  http2?: boolean;
+  compression?: boolean;
+  accessLog?: boolean;
   floatingAddress?: string;
   startupTimeoutSeconds?: number;
   unhealthyTimeoutSeconds?: number;
@@ -888,6 +892,7 @@ export interface Domain {
   port: number;
   passthrough: boolean;
   allowHttp: boolean;
+  redirectTo: string;
   acme: boolean;
   serves: boolean;
   expiresAt: string | null;
@@ -949,6 +954,9 @@ export interface Elastic {
   healthTimeoutSeconds: number;
   stickySessions: boolean;
   proxyProtocol: "off" | "v1" | "v2";
+  http2: boolean;
+  compression: boolean;
+  accessLog: boolean;
   floatingAddress: string;
   startupTimeoutSeconds: number;
   unhealthyTimeoutSeconds: number;
@@ -2332,6 +2340,9 @@ export interface SimulateScalingRequest {
   healthTimeoutSeconds?: number;
   stickySessions?: boolean;
   proxyProtocol?: "off" | "v1" | "v2";
+  http2?: boolean;
+  compression?: boolean;
+  accessLog?: boolean;
   floatingAddress?: string;
   startupTimeoutSeconds?: number;
   unhealthyTimeoutSeconds?: number;
@@ -2598,6 +2609,9 @@ export interface UpdateClusterRequest {
   healthTimeoutSeconds?: number;
   stickySessions?: boolean;
   proxyProtocol?: "off" | "v1" | "v2";
+  http2?: boolean;
+  compression?: boolean;
+  accessLog?: boolean;
   floatingAddress?: string;
   startupTimeoutSeconds?: number;
   unhealthyTimeoutSeconds?: number;
@@ -2642,6 +2656,7 @@ export interface UpdateClusterRequest {
 
 export interface UpdateDomainRequest {
   allowHttp?: boolean | null;
+  redirectTo?: string | null;
   certificate?: string | null;
   key?: string | null;
 }
@@ -4538,6 +4553,9 @@ export interface Paths {
   "loadbalancers/{loadbalancer}": {
     GET: { answer: LoadBalancer };
   };
+  "loadbalancers/{loadbalancer}/log": {
+    GET: { query: { lines?: number; follow?: boolean }; answer: ReadableStream };
+  };
 }
 
 export interface Requests {
@@ -4863,6 +4881,21 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       enum: ["off","v1","v2"],
       description: "The PROXY header that gives instances the client's address. Only for TCP.",
     },
+    "http2": {
+      type: "boolean",
+      default: false,
+      description: "Whether the instances speak HTTP/2 without TLS, as gRPC servers do.",
+    },
+    "compression": {
+      type: "boolean",
+      default: false,
+      description: "Whether text responses are compressed with gzip. Only for HTTP.",
+    },
+    "accessLog": {
+      type: "boolean",
+      default: false,
+      description: "Whether the cluster's logs include each request. Only for HTTP.",
+    },
     "floatingAddress": {
       type: "string",
       default: "",
@@ -5176,6 +5209,18 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       enum: ["off","v1","v2"],
       description: "The PROXY header that gives instances the client's address. Only for TCP.",
+    },
+    "http2": {
+      type: "boolean",
+      description: "Whether the instances speak HTTP/2 without TLS, as gRPC servers do.",
+    },
+    "compression": {
+      type: "boolean",
+      description: "Whether text responses are compressed with gzip. Only for HTTP.",
+    },
+    "accessLog": {
+      type: "boolean",
+      description: "Whether the cluster's logs include each request. Only for HTTP.",
     },
     "floatingAddress": {
       type: "string",
@@ -7569,6 +7614,18 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       enum: ["off","v1","v2"],
       description: "The PROXY header that gives instances the client's address. Only for TCP.",
     },
+    "http2": {
+      type: "boolean",
+      description: "Whether the instances speak HTTP/2 without TLS, as gRPC servers do.",
+    },
+    "compression": {
+      type: "boolean",
+      description: "Whether text responses are compressed with gzip. Only for HTTP.",
+    },
+    "accessLog": {
+      type: "boolean",
+      description: "Whether the cluster's logs include each request. Only for HTTP.",
+    },
     "floatingAddress": {
       type: "string",
       description: "A free IPv4 address in the workers' subnet that one load balancer holds, and that another takes over when it fails; empty for none.",
@@ -7666,6 +7723,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       description: "Forwards TLS by server name, for an application that has its own certificate.",
     },
     "allowHttp": {"type":"boolean","description":"Serves plain HTTP instead of redirecting it."},
+    "redirectTo": {
+      type: "string",
+      description: "A host name to which all requests are redirected, with their path and query; empty for none.",
+    },
     "directory": {
       type: "string",
       description: "ACME directory URL. Defaults to that of the masters' certificate, or to Let's Encrypt.",
@@ -7680,6 +7741,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   },
   UpdateDomainRequest: {
     "allowHttp": {"type":"boolean","description":"Serves plain HTTP instead of redirecting it."},
+    "redirectTo": {
+      type: "string",
+      description: "A host name to which all requests are redirected, with their path and query; empty for none.",
+    },
     "certificate": {
       type: "string",
       description: "Certificate chain in PEM format, for all paths of the host. It ends renewal by ACME.",

@@ -25,8 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Measures sites on the shared TLS port of Covey's HAProxy, beside one that is configured by hand. A third differs from
- * that one only in that it reuses no connection to an instance, like Covey's. The three take turns in short rounds.
+ * Measures sites on the shared TLS port of Covey's HAProxy, beside one that is configured by hand. The two take turns
+ * in short rounds.
  */
 record BalancerBench(BenchReport report) {
 
@@ -72,8 +72,7 @@ record BalancerBench(BenchReport report) {
         Path directory = TempDirectories.make();
         HaproxyDriver driver = new HaproxyDriver(directory.resolve("covey"), System.getenv(), Clock.system());
         try (PlainHaproxy instances = PlainHaproxy.instances(directory);
-                PlainHaproxy usual = instances.balancer(hosts, "http-reuse safe");
-                PlainHaproxy closing = instances.balancer(hosts, "option http-server-close\nhttp-reuse never")) {
+                PlainHaproxy usual = instances.balancer(hosts, "http-reuse safe")) {
             int port = FreePorts.free();
             List<BalancerItem> sites = hosts.stream()
                     .map(host -> site(host, port, instances.ports()))
@@ -85,8 +84,7 @@ record BalancerBench(BenchReport report) {
             Path script = Files.writeString(directory.resolve("wrk.lua"), SCRIPT);
             List<Round> ours = new ArrayList<>();
             List<Round> ofUsual = new ArrayList<>();
-            List<Round> ofClosing = new ArrayList<>();
-            for (int i = 0; i < report.times(3, 5); i++) {
+            for (int i = 0; i < report.times(3, 9); i++) {
                 Process load = wrk(script, port, hosts);
                 // The agent makes a pass each second, and that is part of the price.
                 while (!load.waitFor(Duration.ofMillis(900))) {
@@ -94,10 +92,8 @@ record BalancerBench(BenchReport report) {
                 }
                 ours.add(result(load));
                 ofUsual.add(result(wrk(script, usual.ports().getFirst(), hosts)));
-                ofClosing.add(result(wrk(script, closing.ports().getFirst(), hosts)));
             }
             publish(name, ours, ofUsual);
-            publish(name + "/no-reuse", ours, ofClosing);
         } catch (LoadBalancerException e) {
             throw new IOException(e);
         } catch (InterruptedException e) {

@@ -13,6 +13,7 @@ import dev.covey.master.cluster.membership.join.JoinCommandFormatter;
 import dev.covey.master.cluster.monitoring.MetricsSource;
 import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
+import dev.covey.master.elastic.balancers.AccessLogEndpoint;
 import dev.covey.master.elastic.balancers.BalancerPorts;
 import dev.covey.master.elastic.balancers.ElasticServiceNames;
 import dev.covey.master.elastic.balancers.LoadBalancerAssignments;
@@ -75,6 +76,7 @@ public record ElasticProduct() implements Product {
         api.add(new DomainEndpoints(api.reader(), api.kinds(), seals, api.ids()).endpoints());
         api.add(new CloudEndpoints(executor, api.kinds(), seals, clouds, api.ids()).endpoints());
         api.add(LoadBalancerKind.declare());
+        api.add(new AccessLogEndpoint(api.reader(), api.broker()).endpoint());
     }
 
     @Override

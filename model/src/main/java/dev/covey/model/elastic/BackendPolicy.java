@@ -6,7 +6,7 @@ import dev.covey.model.Setting;
 import java.util.stream.Stream;
 
 /**
- * How the load balancers of an elastic cluster check its instances and connect to them.
+ * How the load balancers of an elastic cluster check its instances, connect to them and treat their responses.
  *
  * @param healthHost The Host header of health checks; empty for the cluster's first domain.
  * @param healthStatus The statuses that pass a health check, such as 200-399,401.
@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * @param healthTimeoutSeconds How long an instance may take to answer a check.
  * @param stickySessions Whether a cookie keeps each browser on one instance. Only for HTTP.
  * @param proxyProtocol The PROXY header that gives instances the client's address. Only for TCP.
+ * @param http2 Whether the instances speak HTTP/2 without TLS, as gRPC servers do.
+ * @param compression Whether text responses are compressed with gzip. Only for HTTP.
+ * @param accessLog Whether the cluster's logs include each request. Only for HTTP.
  */
 @Copyable
 public record BackendPolicy(
@@ -27,11 +30,15 @@ public record BackendPolicy(
         int healthTimeoutSeconds,
 
         @Setting(byDefault = "false", option = "--sticky") boolean stickySessions,
-        @Setting(byDefault = "\"off\"", label = "off|v1|v2") ProxyProtocol proxyProtocol)
+        @Setting(byDefault = "\"off\"", label = "off|v1|v2") ProxyProtocol proxyProtocol,
+        @Setting(byDefault = "false") boolean http2,
+        @Setting(byDefault = "false") boolean compression,
+        @Setting(byDefault = "false") boolean accessLog)
         implements BackendPolicyBuilder.With {
 
     /** The time-out is long because marking a slow, overloaded instance down would shift its load to the others. */
-    public static final BackendPolicy DEFAULT = new BackendPolicy("", "200-399", 1, 5, false, ProxyProtocol.OFF);
+    public static final BackendPolicy DEFAULT =
+            new BackendPolicy("", "200-399", 1, 5, false, ProxyProtocol.OFF, false, false, false);
 
     private static final String STATUS_RANGE = "[2-5][0-9]{2}(-[2-5][0-9]{2})?";
 
@@ -70,6 +77,8 @@ public record BackendPolicy(
         FieldChecks.require(
                 healthStatus.equals(DEFAULT.healthStatus) || !healthPath.isEmpty(), "healthStatus", needsPath);
         FieldChecks.require(http || !stickySessions, "stickySessions", "cannot be used with protocol tcp.");
+        FieldChecks.require(http || !compression, "compression", "cannot be used with protocol tcp.");
+        FieldChecks.require(http || !accessLog, "accessLog", "cannot be used with protocol tcp.");
         FieldChecks.require(
                 !http || proxyProtocol == ProxyProtocol.OFF,
                 "proxyProtocol",

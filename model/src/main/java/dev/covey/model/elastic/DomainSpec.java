@@ -13,6 +13,7 @@ import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.StoredCertificate;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.net.DnsName;
 import dev.covey.model.net.SiteAddress;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param port inside the instance; 0 for a cluster
  * @param passthrough whether the application terminates TLS, so that there is no certificate
  * @param allowHttp whether plain HTTP is served instead of redirected
+ * @param redirectTo the {@code HOST[:PORT]} to which all requests are redirected; absent if they are served
  * @param acme the certificate's issuer; absent for an uploaded certificate
  * @param certificate absent until one is issued or uploaded
  */
@@ -36,6 +38,7 @@ public record DomainSpec(
         int port,
         boolean passthrough,
         boolean allowHttp,
+        Optional<String> redirectTo,
         Optional<AcmeSettings> acme,
         Optional<StoredCertificate> certificate)
         implements ResourceSpec, Claimant, DomainSpecBuilder.With {
@@ -48,6 +51,20 @@ public record DomainSpec(
         FieldChecks.id("cluster", cluster + instance);
         FieldChecks.require(
                 !passthrough || !allowHttp, "allowHttp", "cannot be used with pass-through, which serves only TLS.");
+        redirectTo = redirectTo.filter(target -> !target.isEmpty());
+        redirectTo.ifPresent(DomainSpec::checkRedirect);
+    }
+
+    /** Refuses anything but a DNS name in lower case with an optional port. */
+    public static void checkRedirect(String target) {
+        String[] parts = target.split(":", 2);
+        boolean validPort =
+                parts.length == 1 || (parts[1].matches("[1-9][0-9]{0,4}") && Integer.parseInt(parts[1]) <= 65535);
+        FieldChecks.that(
+                DnsName.isValid(parts[0]) && validPort,
+                "redirectTo",
+                "a host name in lower case without a scheme or a path, such as example.org",
+                target);
     }
 
     /** Returns the id of its cluster or instance. */

@@ -48,7 +48,7 @@ final class AgentProducts implements AutoCloseable {
                         TaskCase.OPEN_CONSOLE,
                         TaskCase.ARCHIVE,
                         TaskCase.REPOSITORY)),
-        ELASTIC(NodePurpose.BALANCER, List.of("load-balancer/"), Set.of());
+        ELASTIC(NodePurpose.BALANCER, List.of("load-balancer/"), Set.of(TaskCase.READ_ACCESS_LOG));
 
         private final NodePurpose purpose;
 

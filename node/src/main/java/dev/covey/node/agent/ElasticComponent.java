@@ -3,11 +3,14 @@ package dev.covey.node.agent;
 import dev.covey.agent.elastic.balancer.LoadBalancerReconciler;
 import dev.covey.agent.elastic.balancer.floating.FloatingAddressDriver;
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyDriver;
+import dev.covey.agent.platform.requests.NodeTask;
 import dev.covey.node.context.NodeContext;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Metrics;
+import dev.covey.wire.v1.NodeRequest;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,6 +34,15 @@ final class ElasticComponent implements AgentProduct {
     }
 
     @Override
+    public Map<NodeRequest.TaskCase, NodeTask> tasks() {
+        return Map.of(NodeRequest.TaskCase.READ_ACCESS_LOG, (request, reply) -> {
+            var asked = request.getReadAccessLog();
+            proxy.accessLogs().read(asked.getBalancer(), asked.getLog(), reply);
+            return 0;
+        });
+    }
+
+    @Override
     public void addTo(Metrics.Builder metrics) {
         metrics.addAllMembers(proxy.loads()).addAllBalancers(proxy.rates());
     }
@@ -43,5 +55,6 @@ final class ElasticComponent implements AgentProduct {
     @Override
     public void close() {
         reconciler.close();
+        proxy.accessLogs().close();
     }
 }

@@ -30,6 +30,13 @@ public interface LoadBalancerDriver {
      */
     boolean drain(String balancer) throws LoadBalancerException;
 
+    /**
+     * Returns whether this pass saw a member fall silent, so that the next pass should follow soon. Ask once a pass.
+     */
+    default boolean suspectsMember() {
+        return false;
+    }
+
     /** Returns the members' load over the last few seconds. Thread-safe. */
     List<MemberLoad> loads();
 

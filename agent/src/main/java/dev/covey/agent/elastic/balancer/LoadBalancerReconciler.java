@@ -23,6 +23,7 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
     private static final Logger LOG = LoggerFactory.getLogger(LoadBalancerReconciler.class);
     private static final String PREFIX = "load-balancer/";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration SUSPICIOUS_POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     private final DesiredState desired;
@@ -70,7 +71,8 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
         wanted.values().forEach(one -> statuses.put(PREFIX + one.getId(), serve(one)));
         floating.ifPresent(addresses -> addresses.claim(wanted.values(), statuses, PREFIX));
         report.items(PREFIX, statuses);
-        return wanted.isEmpty() ? IDLE : POLL_INTERVAL;
+        Duration pause = driver.suspectsMember() ? SUSPICIOUS_POLL_INTERVAL : POLL_INTERVAL;
+        return wanted.isEmpty() ? IDLE : pause;
     }
 
     /** The sites hold port 80, so they also answer the ACME challenges of this worker's inbounds. */

@@ -159,7 +159,7 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(name = "logs", description = "Prints the logs of an elastic cluster's instances.")
+    @Command(name = "logs", description = "Prints an elastic cluster's instance logs and access log.")
     int logs(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,

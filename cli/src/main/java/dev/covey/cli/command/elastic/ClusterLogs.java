@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Prints the logs of all instances of an elastic cluster, each line after the name of its instance. */
+/**
+ * Prints the logs of all instances and load balancers of an elastic cluster, each line after the name of its source.
+ */
 final class ClusterLogs {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -44,7 +46,7 @@ final class ClusterLogs {
     /** Prints the last lines of one instance after the other. Returns 1 if any log is missing, else 0. */
     int print(int lines) {
         int code = 0;
-        for (Map.Entry<String, String> instance : instances().entrySet()) {
+        for (Map.Entry<String, String> instance : sources().entrySet()) {
             try {
                 read(client, instance.getKey(), lines, false, line -> show(instance.getValue(), line));
             } catch (CliException e) {
@@ -58,7 +60,7 @@ final class ClusterLogs {
     /** Follows the instances that there are and those that come, until the cluster is deleted. */
     void follow(int lines) {
         Map<String, Thread> readers = new HashMap<>();
-        Map<String, String> instances = instances();
+        Map<String, String> instances = sources();
         for (int first = lines; ; first = CATCH_UP_LINES) {
             present = Set.copyOf(instances.keySet());
             readers.values().removeIf(reader -> !reader.isAlive());
@@ -68,7 +70,7 @@ final class ClusterLogs {
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             try {
-                instances = instances();
+                instances = sources();
             } catch (CliException e) {
                 if (e.exit() == ExitCode.NOT_FOUND) {
                     output.note("The cluster is deleted.");
@@ -81,8 +83,11 @@ final class ClusterLogs {
         }
     }
 
-    /** Returns the names, by id, of the instances that have a worker, and of a running release command. */
-    private Map<String, String> instances() {
+    /**
+     * Returns the names, by API path, of the instances that have a worker, a running release command and the access
+     * logs.
+     */
+    private Map<String, String> sources() {
         Api.Elastic elastic = Api.Cluster.of(client.get(path)).elastic();
         if (!elastic.provider().equals("workers")) {
             throw new CliException(
@@ -91,16 +96,24 @@ final class ClusterLogs {
         Map<String, String> names = new LinkedHashMap<>();
         elastic.instances().stream()
                 .filter(instance -> !instance.node().isEmpty())
-                .forEach(instance -> names.put(instance.id(), CellFormatter.text(instance.name())));
+                .forEach(instance ->
+                        names.put(ApiRequests.of("instances", instance.id()), CellFormatter.text(instance.name())));
         Api.Elastic.Release release = elastic.release();
         if (release.state().equalsIgnoreCase("running")) {
-            names.put(release.instance(), CellFormatter.text(release.name()));
+            names.put(ApiRequests.of("instances", release.instance()), CellFormatter.text(release.name()));
+        }
+        if (elastic.accessLog()) {
+            elastic.balancers().stream()
+                    .filter(balancer -> balancer.serves())
+                    .forEach(balancer -> names.put(
+                            ApiRequests.of("loadbalancers", balancer.id()),
+                            "access@" + CellFormatter.text(balancer.nodeName())));
         }
         return names;
     }
 
-    private static void read(ApiClient from, String id, int lines, boolean follow, Consumer<Line> to) {
-        String log = ApiRequests.of("instances", id) + "/log?lines=" + lines + "&follow=" + follow;
+    private static void read(ApiClient from, String source, int lines, boolean follow, Consumer<Line> to) {
+        String log = source + "/log?lines=" + lines + "&follow=" + follow;
         try (LogLines out = new LogLines(text -> to.accept(new Line(false, text)));
                 LogLines errors = new LogLines(text -> to.accept(new Line(true, text)))) {
             int _ = new InstanceOutputPrinter(out, errors).copy(from.events(log), _ -> {});
@@ -127,25 +140,25 @@ final class ClusterLogs {
 
         private final ApiClient own = client.copy();
         private final List<Line> printed = new ArrayList<>();
-        private final String id;
+        private final String source;
         private final String name;
         private final int lines;
 
-        Follower(String id, String name, int lines) {
-            this.id = id;
+        Follower(String source, String name, int lines) {
+            this.source = source;
             this.name = name;
             this.lines = lines;
         }
 
         void run() {
             boolean reported = false;
-            while (present.contains(id)) {
+            while (present.contains(source)) {
                 try {
                     if (!printed.isEmpty()) {
                         catchUp();
                         reported = false;
                     }
-                    read(own, id, printed.isEmpty() ? lines : 0, true, this::print);
+                    read(own, source, printed.isEmpty() ? lines : 0, true, this::print);
                 } catch (CliException e) {
                     // One that has printed nothing yet may still be waiting for its image.
                     if (!reported && !printed.isEmpty() && e.exit() != ExitCode.NOT_FOUND) {
@@ -160,7 +173,7 @@ final class ClusterLogs {
         /** Prints what the instance wrote while no stream was open. */
         private void catchUp() {
             List<Line> latest = new ArrayList<>();
-            read(own, id, CATCH_UP_LINES, false, latest::add);
+            read(own, source, CATCH_UP_LINES, false, latest::add);
             LogLines.after(printed, latest).forEach(this::print);
         }
 

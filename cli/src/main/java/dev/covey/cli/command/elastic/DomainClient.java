@@ -43,6 +43,7 @@ record DomainClient(GlobalOptions options, String kind, String name, String id) 
                 domain -> new TableRow()
                         .text("NAME", domain.name())
                         .text("SERVES", domain.servesJson())
+                        .text("REDIRECT", domain.redirectTo())
                         .time("EXPIRES", domain.expiresAt())
                         .text("WHY", domain.why()));
         options.output().list(domains(), table, "There are no domains.");

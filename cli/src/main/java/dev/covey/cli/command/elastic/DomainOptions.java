@@ -27,11 +27,19 @@ final class DomainOptions {
         @Nullable
         Boolean allowHttp;
 
+        @Option(
+                names = "--redirect-to",
+                paramLabel = "HOST",
+                description = "Redirect all requests to this host; '' serves them again.")
+        @Nullable
+        String redirectTo;
+
         Api.UpdateDomainRequest body() {
             return new Api.UpdateDomainRequest()
                     .certificate(certificate == null ? null : TextFile.read(certificate))
                     .key(key == null ? null : TextFile.read(key))
-                    .allowHttp(allowHttp);
+                    .allowHttp(allowHttp)
+                    .redirectTo(redirectTo);
         }
     }
 

@@ -193,6 +193,8 @@ final class ElasticTest {
         assertThat(master.run(plain.formatted("www.example.org"))).contains("308");
         assertThat(master.run(plain.formatted("other.example.org"))).contains("404");
 
+        theFirstSiteRedirectsAndLogs();
+
         machines.covey(master, "inbound create vpn --node one --masquerade www.example.org --own-site");
         until(
                 "the inbound has port 443",
@@ -201,6 +203,19 @@ final class ElasticTest {
         machines.covey(master, "inbound delete vpn --yes");
         machines.covey(master, "instance delete blog --yes");
         until("the first site has its path back", () -> visit(one).contains("first"));
+    }
+
+    private void theFirstSiteRedirectsAndLogs() {
+        machines.covey(master, "cluster update web --access-log --compression");
+        machines.covey(master, "cluster domain update web www.example.org --redirect-to example.org");
+        String ask = "curl -sk -m 5 -w '%{redirect_url}' -H 'Host: www.example.org' https://" + two.address() + "/a?b";
+        until("it redirects", () -> master.run(ask).contains("https://example.org/a?b"));
+        until(
+                "the request is logged",
+                () -> machines.tried(master, "cluster logs web --lines 1000")
+                        .lines()
+                        .anyMatch(line -> line.matches("access@two \\| .* 308 .* GET www.example.org/a")));
+        machines.covey(master, "cluster domain update web www.example.org --redirect-to ''");
     }
 
     @Test

@@ -15,15 +15,16 @@ public final class BackendItems {
     private BackendItems() {}
 
     /**
-     * Returns the listener with the host that its health checks send. That is the oldest domain, so that a further one
-     * cannot fail the checks of a running site.
+     * Returns the listener with the host that its health checks send. That is the oldest domain that is not redirected,
+     * so that a further one cannot fail the checks of a running site.
      */
     public static ListenerSpec withHealthHost(Resources resources, String cluster, ListenerSpec listener) {
         if (listener.healthPath().isEmpty()) {
             return listener;
         }
         String host = resources.list(ElasticKinds.DOMAIN).stream()
-                .filter(domain -> domain.spec().cluster().equals(cluster))
+                .filter(domain -> domain.spec().cluster().equals(cluster)
+                        && domain.spec().redirectTo().isEmpty())
                 .min(Comparator.comparing(
                                 (Resource<?, ?> domain) -> domain.meta().createdAt())
                         .thenComparing(Resource::name))
@@ -41,6 +42,9 @@ public final class BackendItems {
                 .setHealthIntervalSeconds(policy.healthIntervalSeconds())
                 .setHealthTimeoutSeconds(policy.healthTimeoutSeconds())
                 .setStickyCookie(policy.stickySessions() ? "covey-" + balancer.cluster() : "")
+                .setHttp2(policy.http2())
+                .setCompression(policy.compression())
+                .setAccessLog(policy.accessLog())
                 .setProxyProtocol(
                         switch (policy.proxyProtocol()) {
                             case OFF -> 0;

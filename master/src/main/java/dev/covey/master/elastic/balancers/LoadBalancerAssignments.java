@@ -86,6 +86,8 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
                 .flatMap(served -> resources.get(ElasticKinds.DOMAIN, served.domain()).stream())
                 .toList();
         domains.forEach(domain -> certificate(item, domain));
+        domains.forEach(
+                domain -> domain.spec().redirectTo().ifPresent(target -> item.putRedirects(domain.name(), target)));
         if (item.getCertificatesCount() > 0) {
             item.setTlsPort(spec.listener().tlsPort())
                     .setOnlyTls(spec.listener().onlyTls());

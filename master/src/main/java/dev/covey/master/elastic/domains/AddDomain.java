@@ -167,6 +167,7 @@ record AddDomain(
                 port,
                 request.passthrough().orElse(false),
                 request.allowHttp().orElse(false),
+                request.redirectTo(),
                 Optional.empty(),
                 Optional.empty());
     }

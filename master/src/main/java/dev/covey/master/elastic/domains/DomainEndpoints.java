@@ -99,7 +99,9 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
                     .map(own -> each.spec().issuedBy(Optional.empty(), Optional.of(own)))
                     .orElse(each.spec());
             if (each.id().equals(domain.id())) {
-                next = next.allowingHttp(body.allowHttp().orElse(next.allowHttp()));
+                next = next.allowingHttp(body.allowHttp().orElse(next.allowHttp()))
+                        .withRedirectTo(body.redirectTo().or(next::redirectTo));
+                new DomainRules(change.resources()).checkRedirect(address, next);
             }
             if (!next.equals(each.spec())) {
                 change.builder().update(each, each.meta().next(), next);
@@ -133,6 +135,7 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
      * @param port The port inside that instance. Defaults to the only one that it publishes.
      * @param passthrough Forwards TLS by server name, for an application that has its own certificate.
      * @param allowHttp Serves plain HTTP instead of redirecting it.
+     * @param redirectTo A host name to which all requests are redirected, with their path and query; empty for none.
      * @param directory ACME directory URL. Defaults to that of the masters' certificate, or to Let's Encrypt.
      * @param email Contact address for the ACME account.
      * @param agree Accepts the ACME server's terms of service. A request without a certificate implies it.
@@ -146,6 +149,7 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
             Optional<Integer> port,
             Optional<Boolean> passthrough,
             Optional<Boolean> allowHttp,
+            Optional<String> redirectTo,
             @Destination Optional<String> directory,
             Optional<String> email,
             Optional<Boolean> agree,
@@ -162,10 +166,15 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
      * The request to change the domain.
      *
      * @param allowHttp Serves plain HTTP instead of redirecting it.
+     * @param redirectTo A host name to which all requests are redirected, with their path and query; empty for none.
      * @param certificate Certificate chain in PEM format, for all paths of the host. It ends renewal by ACME.
      * @param key Its unencrypted key, in PEM.
      */
-    record UpdateDomainRequest(Optional<Boolean> allowHttp, Optional<String> certificate, Optional<String> key) {
+    record UpdateDomainRequest(
+            Optional<Boolean> allowHttp,
+            Optional<String> redirectTo,
+            Optional<String> certificate,
+            Optional<String> key) {
 
         @Override
         public String toString() {

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param port The port inside that instance; 0 for a cluster.
  * @param passthrough Whether the application terminates TLS.
  * @param allowHttp Whether plain HTTP is served instead of redirected.
+ * @param redirectTo The host to which its requests are redirected; empty if they are served.
  * @param acme Whether an ACME service issues its certificate, which is renewed then.
  * @param serves Whether it has a certificate, or needs none.
  */
@@ -28,6 +29,7 @@ public record DomainView(
         int port,
         boolean passthrough,
         boolean allowHttp,
+        String redirectTo,
         boolean acme,
         boolean serves,
         Optional<Instant> expiresAt,
@@ -44,6 +46,7 @@ public record DomainView(
                 spec.port(),
                 spec.passthrough(),
                 spec.allowHttp(),
+                spec.redirectTo().orElse(""),
                 spec.acme().isPresent(),
                 serves,
                 orders.certificate().map(each -> each.getNotAfter().toInstant()),

@@ -190,8 +190,9 @@ public record ElasticSettings(
                 listener.backend().equals(BackendPolicy.DEFAULT)
                         && listener.floatingAddress().isEmpty(),
                 field,
-                "cannot be combined with a floating address, sticky sessions, the PROXY protocol or health check"
-                        + " settings other than the path, which apply to load balancers on workers.");
+                "cannot be combined with a floating address, sticky sessions, the PROXY protocol, HTTP/2, compression,"
+                        + " an access log or health check settings other than the path,"
+                        + " which apply to load balancers on workers.");
     }
 
     private InstanceSpec inCloud(Optional<ElasticSpec> before, Resources resources, String row, StoreSealer seals) {

@@ -81,7 +81,9 @@ final class CompromisedNodeJobTest {
         var certificate = new StoredCertificate("chain", ResourceSeeder.sealed("key"));
         var served = List.of(new LoadBalancerSpec.ServedDomain(domain, 1));
         bench.seed
-                .create(domain, new DomainSpec("shop", "", 0, false, false, issuer, Optional.of(certificate)))
+                .create(
+                        domain,
+                        new DomainSpec("shop", "", 0, false, false, Optional.empty(), issuer, Optional.of(certificate)))
                 .create("for-" + domain, new LoadBalancerSpec("shop", node, LISTENER, List.of(), served, ""));
     }
 

@@ -49,7 +49,17 @@ final class BalancerPolicyTest {
     void checksSendTheOldestDomain() {
         change(listener -> listener.put("healthPath", "/health"));
         for (String name : List.of("shop.example.org", "blog.example.org")) {
-            create(name, new DomainSpec(ElasticFixture.WEB, "", 0, false, false, Optional.empty(), Optional.empty()));
+            create(
+                    name,
+                    new DomainSpec(
+                            ElasticFixture.WEB,
+                            "",
+                            0,
+                            false,
+                            false,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty()));
             web.pass(2);
         }
         assertThat(BackendItems.of(on(ElasticFixture.WEB, "w1")).getHealthHost())

@@ -76,7 +76,8 @@ final class SitePlacementTest {
         web.bench.seed.commit(new TransactionBuilder(web.bench.store.view())
                 .create(
                         ResourceMeta.first("d", "wiki.example.org", Instant.EPOCH),
-                        new DomainSpec("", "wiki", 80, false, false, Optional.empty(), Optional.empty())));
+                        new DomainSpec(
+                                "", "wiki", 80, false, false, Optional.empty(), Optional.empty(), Optional.empty())));
         web.pass(3);
         assertThat(workers("wiki")).containsExactly("w1", "w2");
         assertThat(serving("wiki"))

@@ -61,6 +61,32 @@ final class SitesApiTest {
     }
 
     @Test
+    void aRedirectNeedsAWholeHttpHostAndMustNotLoop() {
+        cluster("mail", "'port': 9443, 'protocol': 'tcp'");
+        String redirect = "'cluster': 'shop', 'redirectTo': 'example.org'";
+        add("example.org", "'cluster': 'shop'");
+
+        assertThat(add("www.example.org", redirect).json().path("redirectTo").asString())
+                .isEqualTo("example.org");
+        assertThat(add("a.example.org/x", redirect).text()).contains("without a path");
+        assertThat(add("a.example.org", redirect.replace("shop", "mail")).code())
+                .isEqualTo("no_redirect");
+        for (String bad :
+                List.of("https://a.org", "a.org/b", "a.org b", "a.org\\n", "a.org:0", "%[src].org", "*.a.org")) {
+            assertThat(add("a.example.org", redirect.replace("example.org", bad))
+                            .text())
+                    .as(bad)
+                    .contains("without a scheme");
+        }
+        String back = "{\"redirectTo\": \"www.example.org\"}";
+        assertThat(root.patch(DOMAINS + "/example.org", back).text()).contains("in a loop");
+        assertThat(root.patch(DOMAINS + "/www.example.org", "{\"redirectTo\": \"\"}")
+                        .status())
+                .isEqualTo(200);
+        assertThat(root.patch(DOMAINS + "/example.org", back).status()).isEqualTo(200);
+    }
+
+    @Test
     void passThroughNeedsTcpAndAHostOfItsOwn() {
         cluster("mail", "'port': 9443, 'protocol': 'tcp'");
         String mail = "'cluster': 'mail', 'passthrough': true";

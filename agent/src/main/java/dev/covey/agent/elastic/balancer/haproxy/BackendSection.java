@@ -2,16 +2,29 @@ package dev.covey.agent.elastic.balancer.haproxy;
 
 import dev.covey.model.elastic.BackendPolicy;
 import dev.covey.model.elastic.BackendPolicy.ProxyProtocol;
+import dev.covey.model.elastic.DomainSpec;
 import dev.covey.wire.v1.BackendItem;
 import dev.covey.wire.v1.BalancerItem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /** Generates the backend section of one load balancer: how HAProxy checks the members and connects to them. */
 final class BackendSection {
 
     /** HTTP/1.1 requires a host, and most frameworks accept this one by default. */
     private static final String FALLBACK_HOST = "localhost";
+
+    /**
+     * Idle connections are closed soon, so that this rarely races with the keep-alive timeout of an application. A
+     * thread opens a connection rather than take another thread's last ones, which is expensive.
+     */
+    private static final String POOL = " pool-max-conn -1 pool-purge-delay 2s pool-low-conn 2";
+
+    /** Event streams and gRPC are left out, because each of their messages must arrive at once. */
+    private static final String COMPRESSED_TYPES = "text/html text/plain text/css text/csv text/xml text/javascript"
+            + " application/javascript application/json application/ld+json application/manifest+json application/xml"
+            + " application/rss+xml application/atom+xml application/wasm image/svg+xml";
 
     private final BalancerItem balancer;
     private final BackendPolicy policy;
@@ -48,6 +61,9 @@ final class BackendSection {
     String serverOptions() {
         String check =
                 "check inter %ds fastinter 250ms downinter 1s fall 2 rise 1".formatted(policy.healthIntervalSeconds());
+        if (balancer.getHttp()) {
+            return check + POOL + (policy.http2() ? " proto h2" : "");
+        }
         return switch (policy.proxyProtocol()) {
             case OFF -> check;
             case V1 -> check + " send-proxy check-send-proxy";
@@ -57,7 +73,7 @@ final class BackendSection {
 
     /** Describes the last check of a server that is down; empty if it has had none. */
     String failedCheck(HaproxyRuntimeApi.Server server) {
-        if (server.isUp() || server.lastCheck().isEmpty()) {
+        if (server.lastCheck().isEmpty()) {
             return "";
         }
         return balancer.getHealthPath().isEmpty()
@@ -71,12 +87,15 @@ final class BackendSection {
     }
 
     /**
-     * Connections to members are not reused. A request on a pooled connection to a machine that lost power would hang
-     * in TCP retransmission, whereas a failed connect is retried for every method. {@code tcp-ut} is no remedy: servers
-     * added at run time cannot have it.
+     * Clients share the connections to members. With HTTP/1.1, a client's first request gets a new one, because only a
+     * later request can be repeated by the client if the member has just closed the connection.
      */
     private List<String> http(String name) {
-        List<String> rules = new ArrayList<>(List.of("option http-server-close", "http-reuse never"));
+        List<String> rules = new ArrayList<>(List.of(policy.http2() ? "http-reuse always" : "http-reuse safe"));
+        new TreeMap<>(balancer.getRedirectsMap()).forEach((host, target) -> rules.add(redirect(host, target)));
+        if (policy.compression()) {
+            rules.addAll(List.of("compression algo gzip", "compression type " + COMPRESSED_TYPES));
+        }
         rules.addAll(RetryRules.lines(name));
         rules.addAll(StickySessions.lines(balancer));
         if (!balancer.getHealthPath().isEmpty()) {
@@ -86,6 +105,13 @@ final class BackendSection {
             rules.add("http-check expect status " + policy.healthStatus());
         }
         return rules;
+    }
+
+    private static String redirect(String host, String target) {
+        DomainSpec.checkRedirect(host);
+        DomainSpec.checkRedirect(target);
+        return "http-request redirect code 308 location https://%s%%[pathq] if { path_beg / } { req.fhdr(host),field(1,:),rtrim(.) -m str -i %s }"
+                .formatted(target, host);
     }
 
     /**
@@ -113,6 +139,9 @@ final class BackendSection {
                     case 1 -> ProxyProtocol.V1;
                     case 2 -> ProxyProtocol.V2;
                     default -> ProxyProtocol.OFF;
-                });
+                },
+                item.getHttp2(),
+                item.getCompression(),
+                item.getAccessLog());
     }
 }

@@ -13,32 +13,39 @@ final class ClientRules {
     /** Counts the connections of each client, over all frontends. */
     static final String TABLE = "backend clients\n    stick-table type ipv6 size 1m expire 10s store conn_cur";
 
-    /**
-     * Counts the requests or connections that each client has open at each site. {@link RetryRules} uses the same
-     * counter, so the table has its fields, too.
-     */
+    /** Counts the requests or connections that each client has open at each site. */
     static final String SITE_TABLE =
-            "backend site-clients\n    stick-table type string len 112 size 1m expire 2m store conn_cur,gpc0,gpc1_rate(1m)";
+            "backend site-clients\n    stick-table type string len 112 size 1m expire 10s store conn_cur";
 
     /**
-     * CGI-style servers read an underscore in a header name as a hyphen. The full-length mask turns an IPv4-mapped
-     * address into a plain one. HAProxy 3.0 also turns {@code ::1} into {@code 0.0.0.1}, which is undone.
+     * Formats once for each connection what the headers of all its requests repeat. The full-length mask turns an
+     * IPv4-mapped address into a plain one. HAProxy 3.0 also turns {@code ::1} into {@code 0.0.0.1}, which is undone.
      */
+    private static final String SESSION_VARIABLES = """
+            tcp-request session set-var-fmt(sess.client) %[src,ipmask(32,128)]
+            tcp-request session set-var(sess.client) str(::1) if { src ::1 }
+            tcp-request session set-var(sess.scheme) str(SCHEME)
+            tcp-request session set-var-fmt(sess.port) %[dst_port]
+            tcp-request session set-var-fmt(sess.forwarded) 'for=%[var(sess.client)];proto=SCHEME'
+            tcp-request session set-var-fmt(sess.forwarded) 'for="[%[var(sess.client)]]";proto=SCHEME' \
+            if { var(sess.client) -m sub : }
+            """;
+
+    /** For clients that are not trusted proxies. CGI-style servers read an underscore in a header name as a hyphen. */
     private static final String FORWARDED_HEADERS = """
-            http-request del-header '^(x.forwarded.*|forwarded|x.real.ip)$' -m reg unless trusted
-            http-request set-var(req.client) src,ipmask(32,128)
-            http-request set-var(req.client) src if { src ::1 }
-            http-request add-header X-Forwarded-For %[var(req.client)]
-            http-request set-header X-Forwarded-Proto SCHEME \
+            http-request del-header '^(?:x.forwarded|forwarded$|x.real.ip$)' -m reg
+            http-request add-header X-Forwarded-For %[var(sess.client)]
+            http-request add-header X-Forwarded-Proto %[var(sess.scheme)]
+            http-request add-header X-Forwarded-Host %[req.fhdr(host)]
+            http-request add-header X-Forwarded-Port %[var(sess.port)]
+            http-request add-header Forwarded %[var(sess.forwarded)]
+            """;
+
+    private static final String HEADERS_BEHIND_PROXY = """
+            http-request add-header X-Forwarded-For %[var(sess.client)] if trusted
+            http-request add-header X-Forwarded-Proto %[var(sess.scheme)] \
             unless { req.fhdr(x-forwarded-proto) -m found }
-            http-request set-header X-Forwarded-Host %[req.fhdr(host)] \
-            unless { req.fhdr(x-forwarded-host) -m found }
-            http-request set-header X-Forwarded-Port %[dst_port] unless trusted
-            acl ipv6 var(req.client) -m sub :
-            http-request add-header Forwarded 'for=%[var(req.client)];proto=SCHEME' \
-            if !trusted !ipv6
-            http-request add-header Forwarded 'for="[%[var(req.client)]]";proto=SCHEME' \
-            if !trusted ipv6
+            http-request add-header X-Forwarded-Host %[req.fhdr(host)] unless { req.fhdr(x-forwarded-host) -m found }
             """;
 
     private ClientRules() {}
@@ -48,8 +55,9 @@ final class ClientRules {
         List<BalancerItem> only = List.of(balancer);
         List<String> lines = new ArrayList<>(connectionLimit(only, "connection"));
         if (balancer.getHttp()) {
-            lines.addAll(timeouts(only));
-            lines.addAll(indented(requestRules(scheme)));
+            lines.addAll(httpFrontend(only, scheme));
+            lines.addAll(indented(AccessLogRules.site(balancer)));
+            lines.addAll(indented(requestRules(balancer)));
         }
         return lines;
     }
@@ -77,19 +85,35 @@ final class ClientRules {
         return indented(lines);
     }
 
-    /** The time-outs of an HTTP frontend, which apply before a request has named its site. */
-    static List<String> timeouts(List<BalancerItem> balancers) {
+    /**
+     * The lines of an HTTP frontend that clients reach by {@code scheme}. They apply before a request names its site.
+     */
+    static List<String> httpFrontend(List<BalancerItem> balancers, String scheme) {
+        return Stream.of(
+                        timeouts(balancers),
+                        SESSION_VARIABLES.replace("SCHEME", scheme).lines().toList(),
+                        AccessLogRules.frontend(balancers))
+                .flatMap(lines -> indented(lines).stream())
+                .toList();
+    }
+
+    private static List<String> timeouts(List<BalancerItem> balancers) {
         int seconds = balancers.stream()
                 .mapToInt(each -> policy(each).requestTimeoutSeconds())
                 .max()
                 .orElseThrow();
-        return indented(List.of(
+        // A gRPC stream may pause for as long as its response may.
+        int stalled = balancers.stream()
+                .filter(each -> each.getHttp() && each.getBackend().getHttp2())
+                .mapToInt(BalancerItem::getResponseTimeoutSeconds)
+                .reduce(Math.max(60, seconds), Math::max);
+        return List.of(
                 "timeout http-request " + seconds + "s",
                 // Bounds a stalled TLS handshake, and a body that stalls after the buffered part.
-                "timeout client " + Math.max(60, seconds) + "s",
+                "timeout client " + stalled + "s",
                 "timeout http-keep-alive 75s",
                 // Closing an idle connection on reload or drain would race with its next request.
-                "option idle-close-on-response"));
+                "option idle-close-on-response");
     }
 
     /**
@@ -98,7 +122,7 @@ final class ClientRules {
      * @param strict whether the frontends admit clients that this site must limit
      */
     static List<String> siteRules(BalancerItem site, boolean strict) {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(AccessLogRules.site(site));
         int limit = site.getMaxConnectionsPerClient();
         if (strict && limit > 0) {
             String rule = site.getHttp() ? "http-request" : "tcp-request content";
@@ -109,7 +133,7 @@ final class ClientRules {
         }
         if (site.getHttp()) {
             lines.add("timeout http-request " + site.getRequestTimeoutSeconds() + "s");
-            lines.addAll(requestRules("%[ssl_fc,iif(https,http)]"));
+            lines.addAll(requestRules(site));
         }
         return Stream.concat(trusted(List.of(site)).stream(), indented(lines).stream())
                 .toList();
@@ -124,10 +148,13 @@ final class ClientRules {
                 <= 1;
     }
 
-    private static List<String> requestRules(String scheme) {
-        return ("option http-buffer-request\n" + FORWARDED_HEADERS.replace("SCHEME", scheme))
-                .lines()
-                .toList();
+    private static List<String> requestRules(BalancerItem balancer) {
+        String headers = balancer.getTrustedProxiesCount() == 0
+                ? FORWARDED_HEADERS
+                : FORWARDED_HEADERS.replace("\n", " unless trusted\n") + HEADERS_BEHIND_PROXY;
+        // The client of a gRPC stream waits for answers before it ends its request.
+        String buffering = balancer.getBackend().getHttp2() ? "" : "option http-buffer-request\n";
+        return (buffering + headers).lines().toList();
     }
 
     private static int highestLimit(List<BalancerItem> balancers) {

@@ -39,6 +39,7 @@ final class HaproxyConfig {
         List<String> lines = new ArrayList<>(global(socket));
         // The longest drain time-out.
         lines.add("    hard-stop-after 1h");
+        lines.addAll(AccessLogRules.ring(List.of(balancer)));
         lines.addAll(defaults(balancer));
         lines.addAll(frontends(balancer, certificates));
         lines.addAll(new BackendSection(balancer).lines(BACKEND, members));
@@ -70,15 +71,23 @@ final class HaproxyConfig {
         lines.add("    option redispatch 1");
         // A killed instance may lose its network before it can close its connections.
         lines.add("    option srvtcpka");
-        lines.add("    srvtcpka-idle 3s");
+        // With HTTP, the answers also tell DeadPeerDetector that the machine runs.
+        lines.add("    srvtcpka-idle " + (balancer.getHttp() ? "1s" : "3s"));
         lines.add("    srvtcpka-intvl 1s");
-        lines.add("    srvtcpka-cnt 3");
+        lines.add("    srvtcpka-cnt " + (balancer.getHttp() ? 5 : 3));
         return lines;
     }
 
     /** Whether a load balancer has a port that it does not share, and so a process of its own. */
     static boolean hasOwnPort(BalancerItem balancer) {
         return hasOwnPlainPort(balancer) || hasOwnTlsPort(balancer);
+    }
+
+    /**
+     * Whether it terminates TLS and forwards the bytes to HTTP/2 servers. gRPC clients insist on ALPN (RFC 9113, 3.2).
+     */
+    static boolean forwardsHttp2(BalancerItem balancer) {
+        return !balancer.getHttp() && balancer.getBackend().getHttp2();
     }
 
     private static boolean hasOwnPlainPort(BalancerItem balancer) {
@@ -103,7 +112,7 @@ final class HaproxyConfig {
         }
         if (hasOwnTlsPort(balancer)) {
             lines.add("frontend secure");
-            String alpn = balancer.getHttp() ? " alpn h2,http/1.1" : "";
+            String alpn = balancer.getHttp() ? " alpn h2,http/1.1" : forwardsHttp2(balancer) ? " alpn h2" : "";
             lines.add("    bind %s ssl crt %s%s".formatted(wildcardAddress(balancer.getTlsPort()), certificates, alpn));
             lines.addAll(ClientRules.lines(balancer, "https"));
             lines.add("    default_backend " + BACKEND);

@@ -35,6 +35,7 @@ public final class HaproxyDriver implements LoadBalancerDriver {
     private final Clock clock;
     private final Map<String, HaproxyLoadBalancer> processes = new ConcurrentHashMap<>();
     private final SharedHaproxy shared;
+    private final AccessLogs accessLogs = new AccessLogs();
 
     /**
      * Creates a driver that uses the installed HAProxy, if any.
@@ -62,11 +63,24 @@ public final class HaproxyDriver implements LoadBalancerDriver {
     @Override
     public void share(Collection<BalancerItem> balancers) {
         if (isAvailable()) {
+            List<BalancerItem> logging =
+                    balancers.stream().filter(AccessLogRules::isEnabled).toList();
+            accessLogs.keepFor(
+                    logging.stream().map(BalancerItem::getId).collect(Collectors.toSet()),
+                    logging.stream().flatMap(this::directoriesOf).collect(Collectors.toSet()));
             shared.reconcile(balancers.stream()
                     .filter(BalancerItem::hasSite)
                     .sorted(Comparator.comparing(BalancerItem::getId))
                     .toList());
         }
+    }
+
+    /** Returns the directories of the one or two processes that serve a load balancer. */
+    private Stream<Path> directoriesOf(BalancerItem balancer) {
+        return Stream.concat(
+                        Stream.of(SHARED).filter(_ -> balancer.hasSite()),
+                        Stream.of(balancer.getId()).filter(_ -> HaproxyConfig.hasOwnPort(balancer)))
+                .map(directory::resolve);
     }
 
     @Override
@@ -98,6 +112,16 @@ public final class HaproxyDriver implements LoadBalancerDriver {
     @Override
     public boolean drain(String balancer) throws LoadBalancerException {
         return front(balancer).drain() && !shared.mayHaveConnections(balancer);
+    }
+
+    @Override
+    public boolean suspectsMember() {
+        return backends().map(each -> each.deadPeers().takeSuspicion()).reduce(false, Boolean::logicalOr);
+    }
+
+    /** Returns the access logs of the load balancers. */
+    public AccessLogs accessLogs() {
+        return accessLogs;
     }
 
     /** Returns the backends of all processes. Thread-safe. */

@@ -56,6 +56,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     private @Nullable BalancerItem initial;
 
     private boolean updated;
+    private long commands;
 
     HaproxyLoadBalancer(Path program, Path directory, Clock clock) {
         this(new HaproxyProcess(() -> program, directory, clock), HaproxyConfig.BACKEND, clock);
@@ -72,6 +73,10 @@ final class HaproxyLoadBalancer implements AutoCloseable {
 
     BackendTraffic totals() {
         return totals;
+    }
+
+    DeadPeerDetector deadPeers() {
+        return process.deadPeers();
     }
 
     BackendMetrics traffic() {
@@ -93,8 +98,11 @@ final class HaproxyLoadBalancer implements AutoCloseable {
                                 .filter(HaproxyRuntimeApi.Server::isUp)
                                 .toList());
             }
-            syncMembers(balancer);
-            return statuses(balancer, api.servers());
+            Map<String, HaproxyRuntimeApi.Server> servers = api.servers();
+            if (balancer.getHttp()) {
+                process.deadPeers().check(Map.of(backend, servers));
+            }
+            return statuses(balancer, syncMembers(balancer, servers) ? api.servers() : servers);
         } catch (IOException | ProblemException e) {
             throw new LoadBalancerException("HAProxy is not responding: " + e.getMessage(), e);
         }
@@ -148,8 +156,12 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         syncMembers(balancer, api.servers());
     }
 
-    /** Adds, removes and drains servers until the {@code present} ones match the members. */
-    void syncMembers(BalancerItem balancer, Map<String, HaproxyRuntimeApi.Server> present) throws IOException {
+    /**
+     * Adds, removes and drains servers until the {@code present} ones match the members. Returns whether it changed
+     * any.
+     */
+    boolean syncMembers(BalancerItem balancer, Map<String, HaproxyRuntimeApi.Server> present) throws IOException {
+        long commandsBefore = commands;
         initial = initial == null ? balancer : initial;
         updated |= !balancer.equals(initial);
         Map<String, HaproxyRuntimeApi.Server> unlisted = new LinkedHashMap<>(present);
@@ -158,10 +170,9 @@ final class HaproxyLoadBalancer implements AutoCloseable {
                 .filter(member -> !member.getLeaving())
                 .map(member -> unlisted.get(member.getInstance()))
                 .anyMatch(server -> server != null && server.isUp());
-        String options = new BackendSection(balancer).serverOptions();
         for (MemberItem member : balancer.getMembersList()) {
             int weight = member.getLeaving() && hasSuccessor ? 0 : 1;
-            syncMembers(member, weight, unlisted.remove(member.getInstance()), options);
+            syncMembers(member, weight, unlisted.remove(member.getInstance()), balancer);
         }
         drainedLate.keySet().retainAll(unlisted.keySet());
         disabled.keySet().retainAll(present.keySet());
@@ -170,6 +181,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
                 retire(server);
             }
         }
+        return commands != commandsBefore;
     }
 
     /** The masters drain a member before they drop it, but a restored cluster does not know the newest members. */
@@ -186,12 +198,13 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         }
     }
 
-    private void syncMembers(MemberItem member, int weight, HaproxyRuntimeApi.@Nullable Server server, String options)
+    private void syncMembers(
+            MemberItem member, int weight, HaproxyRuntimeApi.@Nullable Server server, BalancerItem balancer)
             throws IOException {
         Optional<String> address = resolve(member);
         if (server == null) {
             if (address.isPresent()) {
-                add(member.getInstance(), address.get(), weight, options);
+                add(member.getInstance(), address.get(), weight, new BackendSection(balancer).serverOptions());
             }
         } else if (server.status().startsWith("MAINT")
                 || !address.orElse(server.address()).equals(server.address())) {
@@ -208,7 +221,6 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         metrics.count(present.values());
         totals.sample(balancer.getId(), api, backend);
         StickySessions.sync(api, balancer, present.values());
-        BackendSection section = new BackendSection(balancer);
         // A process from before a reload may have requests that the statistics do not show.
         boolean mayBeIdle =
                 present.values().stream().anyMatch(HaproxyRuntimeApi.Server::isIdle) && process.count() == 1;
@@ -219,7 +231,8 @@ final class HaproxyLoadBalancer implements AutoCloseable {
                     .setInstance(member.getInstance())
                     .setUp(server != null && server.isUp())
                     .setIdle(server != null && server.isIdle() && mayBeIdle)
-                    .setFailedCheck(server == null ? "" : section.failedCheck(server))
+                    .setFailedCheck(
+                            server == null || server.isUp() ? "" : new BackendSection(balancer).failedCheck(server))
                     .build());
         }
         return statuses;
@@ -231,6 +244,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
      */
     private void add(String instance, String address, int weight, String options) throws IOException {
         String server = backend + "/" + instance;
+        commands++;
         String answer = api.execute(String.join(
                 ";",
                 "add server %s %s weight 0 %s".formatted(server, address, options),
@@ -260,6 +274,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     }
 
     private void sendCommand(String command, String instance) throws IOException {
+        commands++;
         String answer = api.execute(command.formatted(backend + "/" + instance));
         LOG.debug("{} {}: {}", command, instance, answer);
     }

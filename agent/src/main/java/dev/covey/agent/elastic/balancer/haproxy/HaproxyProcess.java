@@ -34,12 +34,17 @@ final class HaproxyProcess {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration START_POLL = Duration.ofMillis(20);
 
+    /** By default, glibc would return HAProxy's buffers to the kernel and fault them in again between requests. */
+    private static final Map<String, String> ENVIRONMENT =
+            Map.of("GLIBC_TUNABLES", "glibc.malloc.trim_threshold=" + (16 << 20));
+
     private final Supplier<Path> program;
     private final Path directory;
     private final Path certificates;
     private final Clock clock;
     private final ManagedDaemon daemon;
     private final HaproxyRuntimeApi api;
+    private final DeadPeerDetector deadPeers;
 
     HaproxyProcess(Supplier<Path> program, Path directory, Clock clock) {
         this.program = program;
@@ -48,10 +53,15 @@ final class HaproxyProcess {
         this.clock = clock;
         this.daemon = new ManagedDaemon("haproxy", directory);
         this.api = new HaproxyRuntimeApi(daemon.runDirectory().resolve("api"));
+        this.deadPeers = new DeadPeerDetector(daemon, api);
     }
 
     HaproxyRuntimeApi api() {
         return api;
+    }
+
+    DeadPeerDetector deadPeers() {
+        return deadPeers;
     }
 
     /** A digest of everything that HAProxy cannot change at run time. */
@@ -105,7 +115,7 @@ final class HaproxyProcess {
         Optional<ProcessHandle> previous = serving();
         previous.ifPresent(
                 old -> arguments.addAll(List.of("-x", api.socket().toString(), "-sf", Long.toString(old.pid()))));
-        Process started = daemon.start(program.get(), arguments, Map.of());
+        Process started = daemon.start(program.get(), arguments, ENVIRONMENT);
         long since = clock.nanos();
         while (!hasTakenOver(previous)) {
             if (!started.isAlive() || clock.since(since).compareTo(START_TIMEOUT) > 0) {

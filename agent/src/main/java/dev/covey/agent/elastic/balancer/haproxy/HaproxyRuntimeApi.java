@@ -1,17 +1,12 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
+import dev.covey.agent.platform.process.ControlSocket;
 import dev.covey.model.DisplayNames;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,9 +19,6 @@ import java.util.Optional;
 /** A client for HAProxy's Runtime API. It opens one connection per command. */
 record HaproxyRuntimeApi(Path socket) {
 
-    private static final int MAX_RESPONSE_BYTES = 16 << 20;
-    private static final int BUFFER_BYTES = 16 << 10;
-    private static final long TIMEOUT_MILLIS = 10_000;
     private static final int MAX_QUOTE = 80;
 
     /**
@@ -37,15 +29,29 @@ record HaproxyRuntimeApi(Path socket) {
      * @param connections that it has now
      * @param requests that it has had in all; without HTTP, connections
      * @param lastCheck the outcome of its last health check, such as {@code 400 Bad Request}; empty before the first
+     * @param unreachable whether that check got no answer from its machine, not even a refusal
      */
     record Server(
-            String name, String status, int weight, String address, int connections, long requests, String lastCheck) {
+            String name,
+            String status,
+            int weight,
+            String address,
+            int connections,
+            long requests,
+            String lastCheck,
+            boolean unreachable) {
         boolean drains() {
             return weight == 0;
         }
 
         boolean isIdle() {
             return isUp() && drains() && connections == 0;
+        }
+
+        InetSocketAddress socketAddress() {
+            int colon = address.lastIndexOf(':');
+            return new InetSocketAddress(
+                    InetAddress.ofLiteral(address.substring(0, colon)), Integer.parseInt(address.substring(colon + 1)));
         }
 
         boolean isUp() {
@@ -55,25 +61,7 @@ record HaproxyRuntimeApi(Path socket) {
 
     /** Sends a command and returns the response. Errors are returned as text, too. */
     String execute(String command) throws IOException {
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-                Selector selector = Selector.open()) {
-            channel.configureBlocking(false);
-            channel.connect(UnixDomainSocketAddress.of(socket));
-            ByteBuffer question = ByteBuffer.wrap((command + "\n").getBytes(StandardCharsets.US_ASCII));
-            while (question.hasRemaining()) {
-                channel.write(question);
-            }
-            channel.register(selector, SelectionKey.OP_READ);
-            ByteArrayOutputStream answer = new ByteArrayOutputStream();
-            ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-            while (answer.size() < MAX_RESPONSE_BYTES && channel.read(buffer.clear()) >= 0) {
-                answer.write(buffer.array(), 0, buffer.position());
-                if (selector.select(_ -> {}, TIMEOUT_MILLIS) == 0) {
-                    throw new IOException("timed out");
-                }
-            }
-            return answer.toString(StandardCharsets.UTF_8).strip();
-        }
+        return new ControlSocket(socket).ask(command);
     }
 
     /** Returns the process that responds on the socket. */
@@ -85,7 +73,6 @@ record HaproxyRuntimeApi(Path socket) {
 
     /** A field of {@code show info}; empty if no process listens. */
     Optional<String> info(String field) throws IOException {
-        // HAProxy owns the directory: a symlink there must not lead the agent to another socket.
         if (!Files.exists(socket) || Files.isSymbolicLink(socket)) {
             return Optional.empty();
         }
@@ -123,12 +110,19 @@ record HaproxyRuntimeApi(Path socket) {
         return HaproxyLoadBalancer.address(printed.substring(0, colon), Integer.parseInt(printed.substring(colon + 1)));
     }
 
+    private static boolean isUnreachable(List<String> names, List<String> cells) {
+        String status = cells.get(names.indexOf("check_status"));
+        return status.endsWith("L4TOUT")
+                || (status.endsWith("L4CON")
+                        && !cells.get(names.indexOf("last_chk")).contains("refused"));
+    }
+
     private static String lastCheck(List<String> names, List<String> cells) {
         String status = cells.get(names.indexOf("check_status"));
-        String detail = cells.get(names.indexOf("last_chk")).replaceAll("[^ -~]|\"", "");
-        if (!status.matches("(\\* )?(L[467]|SOCK).*") || status.contains("OK")) {
+        if (status.contains("OK") || !status.matches("(\\* )?(L[467]|SOCK).*")) {
             return "";
         }
+        String detail = cells.get(names.indexOf("last_chk")).replaceAll("[^ -~]|\"", "");
         String text = status.endsWith("L7STS")
                 ? cells.get(names.indexOf("check_code")) + " " + detail
                 : detail.isEmpty() ? cells.get(names.indexOf("check_desc")) : detail;
@@ -162,7 +156,8 @@ record HaproxyRuntimeApi(Path socket) {
                                 address(cells.get(names.indexOf("addr"))),
                                 Integer.parseInt("0" + cells.get(names.indexOf("scur"))),
                                 Long.parseLong("0" + cells.get(names.indexOf("stot"))),
-                                lastCheck(names, cells)));
+                                lastCheck(names, cells),
+                                isUnreachable(names, cells)));
             }
         }
         return backends;

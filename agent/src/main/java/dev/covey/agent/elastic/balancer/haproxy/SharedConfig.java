@@ -100,6 +100,7 @@ final class SharedConfig {
         SharedConfig config = new SharedConfig(process, sites);
         config.lines.addAll(HaproxyConfig.global(process.api().socket()));
         config.lines.addAll(List.of(COMMON, ClientRules.TABLE, ClientRules.SITE_TABLE));
+        config.lines.addAll(AccessLogRules.ring(sites));
         config.plainPort();
         config.tlsPort();
         config.backends(servers);
@@ -118,7 +119,7 @@ final class SharedConfig {
         lines.add("frontend http");
         lines.add("    bind " + HaproxyConfig.wildcardAddress(port));
         lines.addAll(ClientRules.connectionLimit(sites, "connection"));
-        lines.addAll(ClientRules.timeouts(sites));
+        lines.addAll(ClientRules.httpFrontend(sites, "http"));
         lines.add(ROUTE.formatted(file(SiteMaps.HTTP)));
         lines.add(PLAIN.replace("ACCOUNTS", file(SiteMaps.ACCOUNTS).toString()));
         String fallback = sites.stream()
@@ -180,7 +181,7 @@ final class SharedConfig {
         lines.add("frontend https");
         lines.add("    bind " + address + tls() + " alpn h2,http/1.1");
         lines.addAll(limit);
-        lines.addAll(ClientRules.timeouts(sites));
+        lines.addAll(ClientRules.httpFrontend(sites, "https"));
         lines.add(ROUTE.formatted(file(SiteMaps.HTTPS)));
         lines.add("    use_backend %[var(txn.route)]");
         lines.add("    default_backend " + UNKNOWN);

@@ -126,8 +126,11 @@ final class SharedHaproxy {
         rejected.forEach((certificate, why) ->
                 sites.stream().filter(site -> has(site, certificate)).forEach(site -> failures.put(site.getId(), why)));
         if (process.runningFingerprint().isPresent()) {
-            syncMembers(sites);
-            Map<String, Map<String, Server>> servers = process.api().serversByBackend();
+            Map<String, Map<String, Server>> servers = syncMembers(sites);
+            process.deadPeers()
+                    .check(sites.stream()
+                            .filter(BalancerItem::getHttp)
+                            .collect(Collectors.toMap(SharedConfig::backend, site -> of(site, servers))));
             for (BalancerItem site : sites) {
                 statuses.put(site.getId(), balancer(site).statuses(site, of(site, servers)));
             }
@@ -230,11 +233,14 @@ final class SharedHaproxy {
         }
     }
 
-    private void syncMembers(List<BalancerItem> sites) throws IOException {
+    /** Returns the servers as they are afterwards. */
+    private Map<String, Map<String, Server>> syncMembers(List<BalancerItem> sites) throws IOException {
         Map<String, Map<String, Server>> servers = process.api().serversByBackend();
+        boolean changed = false;
         for (BalancerItem site : sites) {
-            balancer(site).syncMembers(site, of(site, servers));
+            changed |= balancer(site).syncMembers(site, of(site, servers));
         }
+        return changed ? process.api().serversByBackend() : servers;
     }
 
     /** Returns the part of a site that goes into the configuration. */

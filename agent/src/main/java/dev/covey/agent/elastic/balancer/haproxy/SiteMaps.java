@@ -8,8 +8,10 @@ import dev.covey.wire.v1.SiteRoute;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,6 +39,7 @@ final class SiteMaps {
     private final Map<String, String> serverNames = new TreeMap<>();
     private final Map<String, String> accounts = new TreeMap<>();
     private final Map<String, CertificateItem> certificates = new TreeMap<>();
+    private final Set<String> http2Only = new HashSet<>();
 
     SiteMaps(List<BalancerItem> sites) {
         sites.forEach(site -> routes(site).forEach(route -> add(site, route)));
@@ -72,6 +75,9 @@ final class SiteMaps {
             https.putIfAbsent(prefix, site.getHttp() ? backend : SharedConfig.MISDIRECTED);
             String ending = site.getHttp() ? SharedConfig.TO_HTTPS : SharedConfig.TO_STREAM;
             serverNames.putIfAbsent(host, (route.getPassthrough() ? backend : ending) + ":" + backend);
+            if (HaproxyConfig.forwardsHttp2(site)) {
+                http2Only.add(host);
+            }
             site.getCertificatesList().stream()
                     .filter(each -> each.getId().equals(route.getCertificate()))
                     .forEach(each -> certificates.merge(host, each, SiteMaps::longerValid));
@@ -102,7 +108,8 @@ final class SiteMaps {
      */
     Map<String, String> files(Path placeholder, Function<String, Path> fileOf) {
         String list = certificates.entrySet().stream()
-                .map(each -> fileOf.apply(each.getValue().getId()) + " " + each.getKey() + "\n")
+                .map(each -> fileOf.apply(each.getValue().getId())
+                        + (http2Only.contains(each.getKey()) ? " [alpn h2] " : " ") + each.getKey() + "\n")
                 .collect(Collectors.joining("", placeholder + "\n", ""));
         return Map.of(
                 HTTP, text(http),

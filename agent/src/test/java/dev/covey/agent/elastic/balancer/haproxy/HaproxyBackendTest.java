@@ -32,7 +32,6 @@ final class HaproxyBackendTest {
 
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final String OK = "HTTP/1.1 200";
-    private static final String REFUSED = "Try again in a minute";
 
     private final List<ScriptedMember> members = new ArrayList<>();
     private final BalancerItem.Builder balancer =
@@ -73,51 +72,34 @@ final class HaproxyBackendTest {
         if (head.startsWith("GET /slow ")) {
             ended.join();
         }
-        boolean lost = head.contains(" /crash") || (head.contains(" /page ") && losses.getAndDecrement() > 0);
+        boolean lost = head.contains("upgrade: refused")
+                || head.contains(" /crash")
+                || (head.contains(" /page ") && losses.getAndDecrement() > 0);
         return lost ? "" : "200 OK";
     }
 
+    /** Node.js refuses an unwanted WebSocket by closing the connection. */
     @Test
-    void aRequestThatCrashesAMemberReachesOneHoweverOftenItIsRepeated() throws IOException {
+    void requestsThatGetNoAnswerChangeNothingForLaterRequests() throws IOException {
         awaitMembers();
-        assertThat(request("GET /", "")).startsWith(OK);
-        assertThat(request("GET /crash", "")).startsWith("HTTP/1.1 502");
-        for (int i = 0; i < 10; i++) {
-            assertThat(request("127.0.0." + (1 + i), "GET /crash", "")).contains("503", "retry-after: 60", REFUSED);
-        }
-        assertThat(received("/crash")).isEqualTo(1);
-        assertThat(request("GET /new", "")).startsWith(OK);
-    }
 
-    @Test
-    void aClientThatVariesTheUrlIsStoppedAfterItsSecondCrash() throws IOException {
-        awaitMembers();
-        assertThat(request("GET /", "")).startsWith(OK);
-        for (int i = 0; i < 10; i++) {
-            // On a reused connection, HAProxy closes instead of answering 502.
-            String first = "GET / HTTP/1.1\r\nHost: shop\r\n\r\nPOST /crash?" + i;
-            assertThat(request(first, "X-Forwarded-For: 192.0.2." + i + "\r\n")).startsWith(OK);
+        for (int i = 0; i < 5; i++) {
+            assertThat(request("GET /", "Upgrade: refused\r\nConnection: upgrade\r\n"))
+                    .doesNotStartWith(OK);
+            assertThat(request("GET /crash?" + i, "")).doesNotStartWith(OK);
         }
-        assertThat(received("/crash")).isEqualTo(2);
-        assertThat(request("127.0.0.2", "GET /new", "")).startsWith(OK);
-    }
 
-    @Test
-    void theClientsOfATrustedProxyAreCountedSeparately() throws IOException {
-        balancer.addTrustedProxies("127.0.0.1");
-        awaitMembers();
-        for (int i = 0; i < 4; i++) {
-            request("GET /crash?" + i, "X-Forwarded-For: 192.0.2.1\r\n");
+        assertThat(received("/crash")).isEqualTo(10);
+        for (String client : List.of("127.0.0.1", "127.0.0.2")) {
+            assertThat(request(client, "GET /", "")).startsWith(OK);
+            assertThat(request(client, "GET /new", "")).startsWith(OK);
         }
-        assertThat(received("/crash")).isEqualTo(2);
-        assertThat(request("GET /new", "X-Forwarded-For: 192.0.2.2\r\n")).startsWith(OK);
     }
 
     @Test
     void aSafeRequestIsRetriedOnceAndAnUnsafeOneNever() throws IOException {
         awaitMembers();
-        assertThat(request("GET /page", "")).startsWith(OK);
-        assertThat(request("POST /page", "")).startsWith(OK);
+
         losses.set(1);
         assertThat(request("GET /page", "")).startsWith(OK);
         losses.set(100);
@@ -125,8 +107,7 @@ final class HaproxyBackendTest {
         assertThat(losses).hasValue(99);
         assertThat(request("GET /page", "")).doesNotStartWith(OK);
         assertThat(losses).hasValue(97);
-        assertThat(request("GET /page", "")).startsWith("HTTP/1.1 502");
-        assertThat(losses).hasValue(96);
+
         losses.set(0);
         assertThat(request("GET /page", "")).startsWith(OK);
     }

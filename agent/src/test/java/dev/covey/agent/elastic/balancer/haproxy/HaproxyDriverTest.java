@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.BackendItem;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.CertificateItem;
 import dev.covey.wire.v1.MemberItem;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the real program, and with web servers as members. */
 final class HaproxyDriverTest {
@@ -263,12 +266,7 @@ final class HaproxyDriverTest {
                     .setPort(UnresponsiveBackend.PORT);
             BalancerItem both =
                     balancer(member("one"), gone).toBuilder().setHealthPath("").build();
-            // Only a request that has been answered before is retried.
-            until(
-                    both.toBuilder().removeMembers(1).build(),
-                    "one",
-                    MemberStatus.newBuilder().setUp(true));
-            assertThat(get("/")).isEqualTo("one");
+            until(both, "one", MemberStatus.newBuilder().setUp(true));
             until(both, "gone", MemberStatus.newBuilder().setUp(true).setIdle(false));
             List<Future<String>> asked = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
@@ -277,15 +275,23 @@ final class HaproxyDriverTest {
             await().atMost(BOUND)
                     .until(() -> asked.stream().filter(Future::isDone).count() >= 2);
             assertThat(asked).anyMatch(each -> !each.isDone());
-            backend.vanish();
+            backend.losePower();
+            long start = System.nanoTime();
+            await().atMost(BOUND)
+                    .until(() ->
+                            !haproxy.serve(both).isEmpty() && asked.stream().allMatch(Future::isDone));
+            System.out.printf(
+                    "requests in flight were answered after %d ms%n", (System.nanoTime() - start) / 1_000_000);
             for (Future<String> each : asked) {
                 assertThat(each.get(BOUND.toSeconds(), TimeUnit.SECONDS)).isEqualTo("one");
             }
         }
     }
 
-    @Test
-    void requestsAfterAPowerFailureAreAnsweredByAnotherMember() throws Exception {
+    /** The requests go out on pooled connections. Rare health checks must not prolong their wait. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 300})
+    void requestsAfterAPowerFailureAreAnsweredByAnotherMember(int checkSeconds) throws Exception {
         String keepAlive = "sh -c 'while read l; do [ ${#l} -gt 1 ] || printf \"HTTP/1.1 200 OK\\r"
                 + "\\n"
                 + "Content-Length: 3\\r"
@@ -298,12 +304,64 @@ final class HaproxyDriverTest {
                     .setInstance("far")
                     .setHost(UnresponsiveBackend.ADDRESS)
                     .setPort(UnresponsiveBackend.PORT);
-            BalancerItem both = balancer(member("one"), far);
+            BalancerItem both = balancer(member("one"), far).toBuilder()
+                    .setBackend(BackendItem.newBuilder().setHealthIntervalSeconds(checkSeconds))
+                    .build();
             await().atMost(BOUND).until(() -> haproxy.serve(both).stream().allMatch(MemberStatus::getUp));
-            assertThat(answers()).containsExactly("far", "one");
-            backend.losePower();
-            assertThat(threads.submit(this::answers).get(BOUND.toSeconds(), TimeUnit.SECONDS))
-                    .containsExactly("one");
+            try (KeepAliveClient visitor = new KeepAliveClient(port)) {
+                assertThat(visitor.bodies(20)).containsOnly("far", "one");
+
+                backend.losePower();
+
+                long start = System.nanoTime();
+                Future<List<String>> after = threads.submit(() -> visitor.bodies(2));
+                await().atMost(BOUND).until(() -> !haproxy.serve(both).isEmpty() && after.isDone());
+                assertThat(after.get()).containsOnly("one");
+                System.out.printf("answered %d ms after the power loss%n", (System.nanoTime() - start) / 1_000_000);
+            }
+        }
+    }
+
+    @Test
+    void aSlowRequestOutlastsTheFailedChecksOfItsMember() throws Exception {
+        try (WebMember member = new WebMember()) {
+            BalancerItem only = balancer(member.item());
+            until(only, member.item().getInstance(), MemberStatus.newBuilder().setUp(true));
+            Future<String> held = threads.submit(() -> get("/slow"));
+            await().atMost(BOUND).until(() -> member.held.get() == 1);
+
+            member.healthy = false;
+            int checks = member.checks.get();
+            await().atMost(BOUND)
+                    .until(() -> !haproxy.serve(only).getFirst().getUp() && member.checks.get() > checks + 5);
+            member.healthy = true;
+            member.release.complete(true);
+
+            assertThat(held.get(BOUND.toSeconds(), TimeUnit.SECONDS)).isEmpty();
+            assertThat(member.held).hasValue(1);
+        }
+    }
+
+    @Test
+    void connectionsAreReusedAlsoToAMemberThatWasAddedLaterAndCanBeRemoved() throws Exception {
+        MemberItem.Builder first = member("one");
+        until(balancer(first), "one", MemberStatus.newBuilder().setUp(true));
+        try (WebMember later = new WebMember();
+                KeepAliveClient visitor = new KeepAliveClient(port)) {
+            until(
+                    balancer(first, later.item()),
+                    later.item().getInstance(),
+                    MemberStatus.newBuilder().setUp(true));
+
+            visitor.bodies(60);
+
+            assertThat(later.requests).hasValue(30);
+            assertThat(later.clientPorts).hasSizeLessThan(10);
+            HaproxyRuntimeApi api = new HaproxyRuntimeApi(directory.resolve("b/run/api"));
+            await().atMost(BOUND)
+                    .until(() -> haproxy.serve(balancer(first)).size()
+                            == api.servers().size());
+            assertThat(visitor.bodies(4)).containsOnly("one");
         }
     }
 

@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.agent.platform.requests.TaskException;
+import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.CertificateItem;
 import dev.covey.wire.v1.MemberItem;
 import dev.covey.wire.v1.MemberStatus;
+import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.SiteRoute;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sites that share two ports of the real HAProxy. */
 final class HaproxySitesTest {
@@ -291,6 +296,118 @@ final class HaproxySitesTest {
         assertThat(slow.get()).isEqualTo("200");
         until(() -> haproxy.drain("shop"));
         assertReaches(two, () -> plain("blog.example.org", "/"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void grpcStreamsPassInBothModesOnSharedAndOwnPorts(boolean httpMode, boolean shared) throws Exception {
+        try (GrpcEcho first = new GrpcEcho();
+                GrpcEcho later = new GrpcEcho()) {
+            site("shop", one, "shop.example.org");
+            BalancerItem.Builder api = certified(site("api", two, "api.example.org"), "api.example.org")
+                    .setHttp(httpMode);
+            api.getBackendBuilder().setHttp2(true);
+            if (!shared) {
+                api.clearSite().clearPort().setTlsPort(freePort());
+            }
+            for (GrpcEcho server : List.of(first, later)) {
+                api.getMembersBuilder(0).setInstance("api-" + server.port()).setPort(server.port());
+                awaitMembers();
+                GrpcEcho.assertEchoes(
+                        "api.example.org",
+                        api.getTlsPort(),
+                        api.getCertificates(0).getChain());
+            }
+            assertReaches(one, () -> secure("shop.example.org", "/"));
+        }
+    }
+
+    @Test
+    void onlyTheTextOfASiteThatAsksForItIsCompressed() throws Exception {
+        site("shop", one, "shop.example.org").getBackendBuilder().setCompression(true);
+        site("blog", two, "blog.example.org");
+        awaitMembers();
+        String gzip = "content-encoding: gzip";
+
+        assertThat(secure("shop.example.org", "/typed/text/html", "-i", "--compressed"))
+                .contains(gzip, "vary: Accept-Encoding", WebMember.TEXT);
+        assertThat(secure("shop.example.org", "/typed/text/html", "-i")).doesNotContain(gzip);
+        assertThat(secure("shop.example.org", "/typed/text/event-stream", "-i", "--compressed"))
+                .doesNotContain(gzip);
+        assertThat(secure("blog.example.org", "/typed/text/html", "-i", "--compressed"))
+                .doesNotContain(gzip);
+    }
+
+    @Test
+    void aRedirectKeepsThePathAndTheQueryAndLetsChallengesThrough() throws Exception {
+        site("shop", one, "example.org", "www.example.org")
+                .setAccount("print")
+                .putRedirects("www.example.org", "example.org");
+        awaitMembers();
+
+        assertThat(secure("www.example.org", "/a?b=c")).isEqualTo("308https://example.org/a?b=c");
+        assertThat(plain("WWW.example.org.:80", "/")).isEqualTo("308https://example.org/");
+        assertThat(plain("www.example.org", "/.well-known/acme-challenge/t")).isEqualTo("t.print200");
+        assertReaches(one, () -> secure("example.org", "/"));
+    }
+
+    @Test
+    void anAccessLogHasTheRequestsOfItsSiteAcrossReloadsAndAgents() throws Exception {
+        int own = freePort();
+        site("shop", one, "shop.example.org")
+                .setPort(own)
+                .addTrustedProxies("127.0.0.2")
+                .getBackendBuilder()
+                .setAccessLog(true);
+        awaitMembers();
+        secure("shop.example.org", "/first?token=secret", "-HX-Forwarded-For:192.0.2.9");
+        until(() -> accessLog("shop").contains("/first"));
+        site("blog", two, "blog.example.org");
+        awaitMembers();
+
+        plain("blog.example.org", "/other");
+        plain("shop.example.org", "/proxied", "-HX-Forwarded-For:192.0.2.1", "--interface", "127.0.0.2");
+        curl(List.of("http://127.0.0.1:" + own + "/own"));
+
+        await().atMost(BOUND)
+                .untilAsserted(() -> assertThat(accessLog("shop"))
+                        .hasLineCount(3)
+                        .containsPattern("^[0-9T:-]{19}Z 127.0.0.1 200 \\d+ \\d+ shop-1 GET shop.example.org/first\n")
+                        .contains("192.0.2.1 200", "/own"));
+        assertThatThrownBy(() -> accessLog("blog")).hasMessageContaining("--access-log");
+        until(() -> new ManagedDaemon("haproxy", directory.resolve("sites"))
+                        .processes()
+                        .size()
+                == 1);
+        haproxy.accessLogs().close();
+        haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
+        until(() -> serve()
+                && plain("shop.example.org", "/later").equals("200")
+                && accessLog("shop").contains("/later"));
+    }
+
+    private String accessLog(String balancer) throws TaskException, IOException {
+        StringBuilder text = new StringBuilder();
+        haproxy.accessLogs().read(balancer, ReadLog.newBuilder().setLines(100).build(), new TaskOutput() {
+            @Override
+            public void begun() {}
+
+            @Override
+            public void output(byte[] bytes) {
+                text.append(new String(bytes, UTF_8));
+            }
+
+            @Override
+            public void errors(byte[] bytes) {
+                output(bytes);
+            }
+
+            @Override
+            public boolean isDisconnected() {
+                return false;
+            }
+        });
+        return text.toString();
     }
 
     private BalancerItem.Builder site(String id, WebMember member, String... addresses) {

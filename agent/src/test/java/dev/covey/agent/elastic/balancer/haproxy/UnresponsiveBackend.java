@@ -35,11 +35,6 @@ final class UnresponsiveBackend implements AutoCloseable {
         }
     }
 
-    /** Its network is gone, and says so to nobody. */
-    void vanish() throws IOException {
-        run("ip link set %s down".formatted(name));
-    }
-
     /** Packets to it are dropped without an error, as after a power failure. */
     void losePower() throws IOException {
         run("ip -n %s addr flush dev far".formatted(name));

@@ -7,7 +7,10 @@ import dev.covey.wire.v1.MemberItem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,10 +18,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A web server behind a load balancer. It holds requests for /slow until they are released. */
 final class WebMember implements AutoCloseable {
 
+    /** The body of /typed/TYPE/SUBTYPE. */
+    static final String TEXT = "text ".repeat(20_000);
+
     final AtomicInteger checks = new AtomicInteger();
     final AtomicInteger requests = new AtomicInteger();
     final AtomicInteger held = new AtomicInteger();
     final CompletableFuture<Boolean> release = new CompletableFuture<>();
+    final Set<Integer> clientPorts = ConcurrentHashMap.newKeySet();
     volatile boolean healthy = true;
     volatile Headers lastHeaders = new Headers();
 
@@ -46,13 +53,20 @@ final class WebMember implements AutoCloseable {
             checks.incrementAndGet();
         } else {
             requests.incrementAndGet();
+            clientPorts.add(exchange.getRemoteAddress().getPort());
             lastHeaders = exchange.getRequestHeaders();
         }
         if (path.equals("/slow")) {
             held.incrementAndGet();
             release.join();
         }
-        exchange.sendResponseHeaders(healthy ? 200 : 503, -1);
+        if (path.startsWith("/typed/")) {
+            exchange.getResponseHeaders().add("Content-Type", path.substring("/typed/".length()));
+            exchange.sendResponseHeaders(200, TEXT.length());
+            exchange.getResponseBody().write(TEXT.getBytes(StandardCharsets.UTF_8));
+        } else {
+            exchange.sendResponseHeaders(healthy ? 200 : 503, -1);
+        }
         exchange.close();
     }
 

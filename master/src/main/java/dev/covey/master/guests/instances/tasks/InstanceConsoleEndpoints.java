@@ -56,12 +56,8 @@ public final class InstanceConsoleEndpoints {
     private static final String TAG = "instances";
     private static final String ONE = SELF + "/instances/{instance}";
     private static final String COMMANDS = ONE + "/commands";
-    private static final int MAX_LINES = 100_000;
     private static final int MAX_WORDS = 256;
     private static final int LARGEST_TERMINAL = 1_000;
-    private static final QueryParameter LINES =
-            QueryParameter.number("lines", "How many of the last lines, up to 100000. Default: 100.");
-    private static final QueryParameter FOLLOW = QueryParameter.flag("follow", "Keeps sending new lines.");
     private static final QueryParameter FAILED = QueryParameter.flag("failed", "Reads the log of its last failure.");
 
     private final CommandExecutor executor;
@@ -87,7 +83,7 @@ public final class InstanceConsoleEndpoints {
                         AccessLevel.VIEWER,
                         ForwardingPolicy.ACTIVE,
                         EndpointDoc.reads(TAG, "Streams an instance's log.", SseWriter.TYPE)
-                                .with(LINES, FOLLOW, FAILED),
+                                .with(LogQuery.LINES, LogQuery.FOLLOW, FAILED),
                         this::log),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -144,9 +140,7 @@ public final class InstanceConsoleEndpoints {
     }
 
     private ApiResponse log(ApiCall call) {
-        ReadLog.Builder what = ReadLog.newBuilder()
-                .setLines(lines(LINES.of(call).orElse("100")))
-                .setFollow(FOLLOW.isSet(call));
+        ReadLog.Builder what = LogQuery.of(call);
         Optional<InstanceFailure> failure = failure(call);
         if (failure.isPresent()) {
             return failureLog(failure.get(), what);
@@ -193,11 +187,6 @@ public final class InstanceConsoleEndpoints {
             throw new ProblemException(new Problem.Failed(
                     "log_unavailable", summary + " " + e.problem().message()));
         }
-    }
-
-    private static int lines(String text) {
-        FieldChecks.that(text.matches("[0-9]{1,6}"), "lines", "a number up to 100000", text);
-        return Math.min(Integer.parseInt(text), MAX_LINES);
     }
 
     private NodeRequestBroker.ActiveRequest ask(ApiCall call, NodeRequest.Builder nodeRequest) {
