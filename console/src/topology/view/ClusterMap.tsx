@@ -100,7 +100,8 @@ function Canvas(props: MapProps) {
         proOptions={{ hideAttribution: true }}
         aria-label="Map of the cluster"
       >
-        <Background variant={BackgroundVariant.Dots} gap={22} size={1} />
+        {/* From afar the dots are invisible, but drawing them takes a fifth of each frame. */}
+        {far ? null : <Background variant={BackgroundVariant.Dots} gap={22} size={1} />}
         <MapControls onFit={fit} />
         {props.children}
       </ReactFlow>
