@@ -3,7 +3,7 @@ import { apiPath } from "~/api/paths";
 import type { Cluster } from "~/api/types/cluster";
 import type { Instance } from "~/api/types/instance";
 import { showToast } from "~/ui/toasts";
-import { AcmeTerms, AllowHttp, CertificateFields } from "./CertificateFields";
+import { AcmeTerms, RedirectFields, CertificateFields } from "./CertificateFields";
 import { DNS_NAME } from "./dnsName";
 import { FormDialog } from "./FormDialog";
 import { useAction } from "./useAction";
@@ -90,7 +90,7 @@ export default function AddDomain(props: { item: Cluster | Instance; onClose(): 
         </>
       ) : null}
       {from === "own" ? <CertificateFields /> : null}
-      {from === "application" ? <form.Fixed name="passthrough" value /> : <AllowHttp />}
+      {from === "application" ? <form.Fixed name="passthrough" value /> : <RedirectFields />}
     </FormDialog>
   );
 }

@@ -58,12 +58,17 @@ export default function BalancerSettings({ item, onClose }: { item: Cluster; onC
         <form.Text name="healthIntervalSeconds" label="Check interval" suffix="seconds" help />
         <form.Text name="healthTimeoutSeconds" label="Check time-out" suffix="seconds" help />
       </FieldRow>
+      <form.Switch name="http2" label="HTTP/2 and gRPC" help />
       {http ? (
-        <form.Switch
-          name="stickySessions"
-          label="Sticky sessions"
-          hint="A cookie keeps each browser on one instance, until that instance leaves."
-        />
+        <>
+          <form.Switch name="compression" label="Compression" help />
+          <form.Switch name="accessLog" label="Access log" help />
+          <form.Switch
+            name="stickySessions"
+            label="Sticky sessions"
+            hint="A cookie keeps each browser on one instance, until that instance leaves."
+          />
+        </>
       ) : (
         <form.Select
           name="proxyProtocol"

@@ -23,9 +23,14 @@ export function CertificateFields() {
   );
 }
 
-export function AllowHttp() {
+export function RedirectFields() {
   const form = useEnclosingForm<"AddDomainRequest">();
-  return <form.Switch name="allowHttp" label="Allow plain HTTP" help />;
+  return (
+    <>
+      <form.Switch name="allowHttp" label="Allow plain HTTP" help />
+      <form.Text name="redirectTo" label="Redirect to" placeholder="example.org" optional help />
+    </>
+  );
 }
 
 export function AcmeTerms() {

@@ -2,14 +2,18 @@ import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { Domain } from "~/api/types/cluster";
 import { showToast } from "~/ui/toasts";
-import { AllowHttp, CertificateFields } from "./CertificateFields";
+import { RedirectFields, CertificateFields } from "./CertificateFields";
 import { FormDialog } from "./FormDialog";
 import { useAction } from "./useAction";
 import { useForm } from "./useForm";
 
 /** Replaces a domain's certificate, or changes its redirect. */
 export function EditDomain({ item, onClose }: { item: Domain; onClose(): void }) {
-  const form = useForm("UpdateDomainRequest", { allowHttp: item.allowHttp }, { replace: false });
+  const form = useForm(
+    "UpdateDomainRequest",
+    { allowHttp: item.allowHttp, redirectTo: item.redirectTo },
+    { replace: false },
+  );
   const action = useAction(sender("PATCH", apiPath("domains/{domain}", item.id)), () => {
     showToast(`${item.name} is changed`);
     onClose();
@@ -24,7 +28,7 @@ export function EditDomain({ item, onClose }: { item: Domain; onClose(): void })
       reason={replace && certificate === "" ? "Paste the certificate first." : undefined}
       onClose={onClose}
     >
-      <AllowHttp />
+      <RedirectFields />
       <form.Switch
         name="replace"
         label="Replace the certificate"

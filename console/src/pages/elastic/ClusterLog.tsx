@@ -19,10 +19,30 @@ function mostStreams(): number {
   return /^h[23]/.test(page?.nextHopProtocol ?? "") ? 20 : 3;
 }
 
+/** An instance or a load balancer, and the URL of its log. */
+type Source = Pick<Member, "id" | "name" | "leaving"> & { state: string; url: string };
+
+function sourcesOf({ elastic }: ElasticCluster): Source[] {
+  const instances = elastic.instances.toSorted(byName).map((member) => ({
+    ...member,
+    url: urlOf(apiPath("instances/{instance}/log", member.id), { follow: true }),
+  }));
+  const balancers = elastic.balancers
+    .filter(({ serves }) => elastic.accessLog && serves)
+    .map(({ id, nodeName }) => ({
+      id,
+      name: `access@${nodeName}`,
+      state: "Running",
+      leaving: false,
+      url: urlOf(apiPath("loadbalancers/{loadbalancer}/log", id), { follow: true }),
+    }));
+  return [...balancers, ...instances];
+}
+
 /** Follows the logs of an elastic cluster's instances, also of those that start later. */
 export function ClusterLog({ cluster }: { cluster: ElasticCluster }) {
   const { cloud } = cluster.elastic;
-  const instances = cluster.elastic.instances.toSorted(byName);
+  const instances = sourcesOf(cluster);
   const [chosen, choose] = useParam("instance", { replace: true });
   const [search, setSearch] = useParam("q", { replace: true });
   const [lines, setLines] = useState<readonly LogLine[]>([]);
@@ -74,35 +94,31 @@ export function ClusterLog({ cluster }: { cluster: ElasticCluster }) {
 
 /** Reads one log, and again after a restart of the instance or a reconnection of the console. */
 function Follower(props: {
-  member: Member;
+  member: Source;
   setLines: Dispatch<SetStateAction<readonly LogLine[]>>;
 }) {
   const { member, setLines } = props;
-  const { id, name, state, leaving } = member;
+  const { id, name, state, leaving, url } = member;
   const run = `${state} ${useItem("instances", id)?.status.lastExit?.at} ${useLive().opened}`;
   const [failure, setFailure] = useState({ run, why: "" });
 
   useEffect(() => {
     const abort = new AbortController();
     let first = true;
-    listen(
-      urlOf(apiPath("instances/{instance}/log", id), { follow: true }),
-      abort.signal,
-      ({ added, end }) => {
-        // The stream starts with the latest lines, which replace those of an earlier stream.
-        const replaces = first && added !== "";
-        first &&= !replaces;
-        setLines((lines) =>
-          append(replaces ? lines.filter((line) => line.instance !== name) : lines, name, added),
-        );
-        setFailure({ run, why: end ?? "" });
-      },
-    ).catch(
+    listen(url, abort.signal, ({ added, end }) => {
+      // The stream starts with the latest lines, which replace those of an earlier stream.
+      const replaces = first && added !== "";
+      first &&= !replaces;
+      setLines((lines) =>
+        append(replaces ? lines.filter((line) => line.instance !== name) : lines, name, added),
+      );
+      setFailure({ run, why: end ?? "" });
+    }).catch(
       (refusal: unknown) =>
         abort.signal.aborted || setFailure({ run, why: asProblem(refusal).detail }),
     );
     return () => abort.abort();
-  }, [id, name, run, setLines]);
+  }, [url, name, run, setLines]);
 
   return failure.run !== run || failure.why === "" || leaving ? null : (
     <Notice tone="warn" title={`${name}:`}>

@@ -38,6 +38,7 @@ const DOMAINS: Kind<Domain> = {
       name: "Plain HTTP",
       of: (domain) => (domain.allowHttp || !domain.serves ? "Allowed" : "Redirected"),
     },
+    { name: "Redirects to", of: (domain) => domain.redirectTo },
   ],
   facts: [{ name: "Served by", of: (domain) => <Owner domain={domain} /> }],
   actions: [
