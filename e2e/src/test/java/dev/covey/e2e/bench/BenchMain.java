@@ -13,6 +13,7 @@ public final class BenchMain {
             "peers",
             "store",
             "failover",
+            "distance",
             "membership",
             "scale",
             "scheduler",
@@ -88,6 +89,7 @@ public final class BenchMain {
                 new InstanceBench(report).run();
             }
             case "failover/instance" -> new InstanceBench(report).run();
+            case "distance" -> new DistanceBench(report).run();
             case "membership" -> new MembershipBench(report).run();
             case "elastic" -> new ElasticBench(report).growth();
             case "rollout" -> new ElasticBench(report).rollouts();

@@ -262,7 +262,8 @@ final class ScaleCluster implements AutoCloseable {
         return api(active());
     }
 
-    private static ApiClient api(LabHost master) {
+    /** Returns a client with a connection of its own to a master. */
+    static ApiClient api(LabHost master) {
         return new ApiClient(ApiTarget.local(master.path("/var/lib/covey"))
                 .orElseThrow(() -> new CliException(ExitCode.UNAVAILABLE, "It is no master yet.")));
     }

@@ -35,7 +35,8 @@ record StoreBench(BenchReport report) {
         }
     }
 
-    private double rate(List<Runnable> writers) {
+    /** Returns how many writes a second these clients make together. */
+    double rate(List<Runnable> writers) {
         long began = System.nanoTime();
         long end = began + Duration.ofSeconds(report.times(5, 12)).toNanos();
         AtomicLong done = new AtomicLong();

@@ -60,8 +60,8 @@ record SubscriptionBench(BenchReport report) {
             rates.add(number(printed, "Requests/sec: +([0-9.]+)"));
             highs.add(millis(printed));
         }
-        report.publish(
-                BenchResult.alone("subscriptions" + size, BenchReport.middle(rates), "1/s", BenchTarget.atLeast(5000)));
+        report.publish(BenchResult.alone(
+                "subscriptions" + size, BenchReport.middle(rates), "1/s", BenchTarget.atLeast(10_000)));
         report.publish(
                 BenchResult.alone("subscriptions-p99" + size, BenchReport.middle(highs), "ms", BenchTarget.atMost(20)));
         report.publish(BenchResult.free("users/master-memory" + size, mebibytes(master), "MiB"));
