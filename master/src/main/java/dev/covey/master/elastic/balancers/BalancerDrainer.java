@@ -11,6 +11,7 @@ import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.cluster.nodes.PlannedAbsence;
 import dev.covey.model.elastic.BalancerDrain;
 import dev.covey.model.elastic.BalancerDrain.Phase;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.LoadBalancerSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -112,6 +113,22 @@ public record BalancerDrainer(Resources resources, Instant time) {
         boolean mayReturn = node.get().spec().serves(NodePurpose.BALANCER)
                 && (!LoadBalancerPlacer.isInService(node.get()) || !isReady(resources, balancer.node()));
         return balancer.isIn(Phase.STOPPED) && !mayReturn;
+    }
+
+    /**
+     * Returns the names of the ready workers whose load balancer for this cluster is in service but serves no instance.
+     */
+    public static List<String> workersNotServing(Resources resources, String cluster) {
+        return resources.list(ElasticKinds.LOAD_BALANCER).stream()
+                .filter(each -> each.spec().cluster().equals(cluster)
+                        && each.spec().drain().isEmpty()
+                        && isReady(resources, each.spec().node()))
+                .filter(each -> ObservedBalancer.of(resources.view(), each.id())
+                        .filter(ObservedBalancer::hasHealthyMember)
+                        .isEmpty())
+                .map(each ->
+                        resources.require(CoreKinds.NODE, each.spec().node()).name())
+                .toList();
     }
 
     /** Whether its health and load reports count: it is in service, or still accepts requests. */

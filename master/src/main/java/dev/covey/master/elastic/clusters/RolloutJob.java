@@ -1,5 +1,6 @@
 package dev.covey.master.elastic.clusters;
 
+import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.control.ElasticStatusBuilder;
 import dev.covey.master.elastic.control.ReleasePlanner;
 import dev.covey.master.guests.groups.ElasticState;
@@ -43,6 +44,8 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
     /** How long a rollout may make no progress, beyond the waits that the cluster allows. */
     private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(10);
 
+    private static final Duration BALANCERS_TIMEOUT = Duration.ofSeconds(20);
+
     @Override
     public String type() {
         return CreateElasticCluster.TYPE;
@@ -83,7 +86,7 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
                 end = state.flatMap(s -> canaryResult(resources, id, spec, s));
             }
             if (end.isPresent()) {
-                return end.get();
+                return end.get() + (state.orElseThrow().hasProven(version) ? awaitBalancers(context, id) : "");
             }
             String reason = state.map(s -> s.status().why()).orElse("");
             if (!reason.equals(lastReason) && !reason.isEmpty()) {
@@ -101,6 +104,24 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
                 "rollout_stuck",
                 "Nothing has changed for %d minutes; the cluster keeps trying. %s"
                         .formatted(timeout.toMinutes(), lastReason));
+    }
+
+    /**
+     * An instance is healthy once one load balancer says so, and another may answer 503 until its own next check.
+     * Returns a sentence to add to the result if one still does not serve.
+     */
+    private String awaitBalancers(JobContext context, String cluster) throws InterruptedException {
+        long since = clock.nanos();
+        List<String> late = BalancerDrainer.workersNotServing(context.resources(), cluster);
+        while (!late.isEmpty() && clock.since(since).compareTo(BALANCERS_TIMEOUT) < 0) {
+            pause.accept(POLL_INTERVAL);
+            context.step();
+            late = BalancerDrainer.workersNotServing(context.resources(), cluster);
+        }
+        return late.isEmpty()
+                ? ""
+                : ". The load balancer on '%s' does not serve them yet; see 'covey loadbalancer list'."
+                        .formatted(late.getFirst());
     }
 
     private static Duration timeout(ElasticSpec spec) {

@@ -3,8 +3,11 @@ package dev.covey.master.elastic.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.elastic.balancers.BackendItems;
+import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.balancers.ElasticNames;
 import dev.covey.master.elastic.balancers.FloatingAddresses;
+import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.ResourceSpec;
@@ -20,8 +23,10 @@ import dev.covey.model.elastic.LoadBalancerSpec;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowMutation;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -43,6 +48,20 @@ final class BalancerPolicyTest {
         web.firewalled.addAll(List.of("w1", "w2", "w3", "w4"));
         web.pass(5);
         assertThat(web.state().status().why()).contains("The health check fails: GET / got '400 Bad Request'.");
+    }
+
+    @Test
+    void aLoadBalancerThatHasNoHealthyInstanceYetIsNamed() {
+        assertThat(BalancerDrainer.workersNotServing(web.bench.resources(), ElasticFixture.WEB))
+                .isEmpty();
+        var late = web.bench.resources().list(ElasticKinds.LOAD_BALANCER).getFirst();
+        var report = new ObservedBalancer(late.spec().node(), ReportedState.ACTIVE, "", Map.of());
+
+        web.bench.seed.commit(
+                new TransactionBuilder(web.bench.store.view()).put((RowMutation.Put) report.put(late.id())));
+
+        assertThat(BalancerDrainer.workersNotServing(web.bench.resources(), ElasticFixture.WEB))
+                .containsExactly(late.spec().node());
     }
 
     @Test
