@@ -78,7 +78,7 @@ affected_by_path() {
                 ;;
             go/etcd/* | tools/go.sh) echo store conformance OneMachineTest ;;
             */covey-demo | node/src/main/java/*/demo/*) echo DemoTest ;;
-            go/xray/*) echo unit/agent ProtocolsTest VpnServiceTest ;;
+            go/xray/*) echo unit/agent ProtocolsTest VpnServiceTest DemoTest ;;
             go/fs/*) echo ConfigFilesTest ;;
             tools/gates | tools/GateKeys.java) echo static/compiler GateKeysTest ;;
             console/* | tools/node.sh) echo console ;;

@@ -131,7 +131,7 @@ final class DemoVpnApp {
                 client.destroyForcibly().onExit().join();
             }
             configuration = text;
-            List<String> command = List.of("exec", xray.toString(), "run", "-format", "json", "-c", "stdin:");
+            List<String> command = List.of("exec", xray.toString(), "run", "-c", "stdin:");
             client = machine.start(account.user() + ".log", text, command);
         } catch (CliException | IOException e) {
             // The next download fails too, and tries again.
