@@ -181,7 +181,9 @@ final class EngineNetworking implements HostResource {
                     List<NetworkDevice> ports = NetworkDevice.find(bridge).stream()
                             .flatMap(EngineNetworking::portsUp)
                             .toList();
-                    if (ports.size() < attached.size()) {
+                    // A /sys from another network namespace shows no bridge. brokenBridges finds one that is gone.
+                    if (ports.size() < attached.size()
+                            && NetworkDevice.find(bridge).isPresent()) {
                         attached.stream()
                                 .filter(each -> isUnplugged(each, ports))
                                 .forEach(found::add);
