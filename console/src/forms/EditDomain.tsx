@@ -5,11 +5,11 @@ import { showToast } from "~/ui/toasts";
 import { RedirectFields, CertificateFields } from "./CertificateFields";
 import { FormDialog } from "./FormDialog";
 import { useAction } from "./useAction";
-import { useForm } from "./useForm";
+import { useEditForm } from "./useForm";
 
 /** Replaces a domain's certificate, or changes its redirect. */
 export function EditDomain({ item, onClose }: { item: Domain; onClose(): void }) {
-  const form = useForm(
+  const form = useEditForm(
     "UpdateDomainRequest",
     { allowHttp: item.allowHttp, redirectTo: item.redirectTo },
     { replace: false },

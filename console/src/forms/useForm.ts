@@ -54,11 +54,12 @@ export function useForm<N extends RequestName, Own extends object = object>(
 }
 
 /** A form that sends only what differs from the resource as it was when the form opened. */
-export function useEditForm<N extends RequestName>(
+export function useEditForm<N extends RequestName, Own extends object = object>(
   request: N,
   resource: Initial<ValuesOf<N>>,
-): Form<ValuesOf<N>, Requests[N]> {
-  return useValues(() => valuesOf(request, resource), REQUESTS[request], true);
+  own?: Own,
+): Form<ValuesOf<N> & Own, Requests[N]> {
+  return useValues(() => ({ ...valuesOf(request, resource), ...own }), REQUESTS[request], true);
 }
 
 /** A form whose fields are not those of a request's body. Read its `values` to send it. */

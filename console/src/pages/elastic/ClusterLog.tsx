@@ -79,8 +79,8 @@ export function ClusterLog({ cluster }: { cluster: ElasticCluster }) {
       </div>
       {followed.length < wanted.length ? (
         <Notice tone="info">
-          This page follows {followed.length} of {wanted.length} instances. Choose another one
-          above, or run <code>covey cluster logs -f</code> for all.
+          This page follows {followed.length} of {wanted.length} logs. Choose another one above, or
+          run <code>covey cluster logs -f</code> for all.
         </Notice>
       ) : null}
       {followed.map((member) => (

@@ -167,6 +167,12 @@ test("an elastic cluster's domains are removed and added", async ({ page, enter,
   await page.getByRole("switch", { name: "Allow plain HTTP" }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await expect(ordered).toContainText(/Your own.*Allowed/);
+  for (const redirectTo of ["example.net", ""]) {
+    await page.getByRole("button", { name: "Edit new.example.org" }).click();
+    await page.getByLabel("Redirect to").fill(redirectTo);
+    await page.getByRole("button", { name: "Save" }).click();
+    await expect(ordered).toContainText(redirectTo ? /example\.net/ : /Allowed(?!.*example\.net)/);
+  }
 });
 
 test("the fleet leads to the list, the list to a cluster, and that to its instances", async ({

@@ -105,6 +105,9 @@ public final class ClusterSummary {
                         "elastic",
                         "every {healthIntervalSeconds} s, time-out {healthTimeoutSeconds} s[, host {healthHost}]"),
                 Column.text("Sessions", "{elastic.stickySessions:sticky/}"),
+                Column.text("HTTP/2", "{elastic.http2:to the instances/}"),
+                Column.text("Compression", "{elastic.compression:gzip/}"),
+                Column.text("Access log", "{elastic.accessLog:on/}"),
                 Column.of("Masquerade", "elastic.masquerade"),
                 Column.of("Size changes", "elastic.decisions", "{at:date} from {from} to {to}: {why}"));
     }
