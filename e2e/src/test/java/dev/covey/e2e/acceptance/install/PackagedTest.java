@@ -63,8 +63,9 @@ final class PackagedTest {
                 .containsExactlyInAnyOrder("cli.aot", "server.aot", "worker.aot");
         runs("covey ", "/srv/second");
         host.run(SOON, "dpkg --remove covey");
-        assertThat(host.run(OURS)).isEqualTo(before);
+        assertThat(host.run(OURS).replaceAll("/var/lib/dpkg/info/.*\n", "")).isEqualTo(before);
         host.run("dpkg --purge covey");
+        assertThat(host.run(OURS)).isEqualTo(before);
         assertThat(host.run("dpkg-query -W -f '${db:Status-Status}' covey 2>&1 || true"))
                 .doesNotContain("installed", "config-files");
     }

@@ -115,6 +115,13 @@ final class UpgradeUnderLoadTest {
             cluster.startApps(cluster.workers);
             // Clients keep using every load balancer, also while its agent is away.
             until("both load balancers serve", () -> cluster.offeredBalancers().size() == 2);
+            until(
+                    "the reload for the site's last change has ended",
+                    () -> cluster.workers.stream()
+                            .allMatch(worker -> worker.run("pgrep -f '[h]aproxy.cfg'")
+                                            .lines()
+                                            .count()
+                                    == 1));
             SecretFile.write(
                     cluster.client.path(TrafficClient.BALANCERS), String.join("\n", cluster.offeredBalancers()));
         }
