@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.membership.masters;
 
+import dev.covey.master.cluster.membership.quorum.QuorumController;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.metrics.ClusterMetrics;
@@ -167,7 +168,8 @@ public final class SwapJob implements OperationJob {
                     context,
                     SETTLED_WITHIN,
                     "the change of masters to end",
-                    () -> !dependencies.quorum().view().changing());
+                    () -> !dependencies.quorum().view().changing()
+                            && !QuorumController.isPromoting(context.resources().view(), to));
             try {
                 JobCommandRunner.await(dependencies.quorum().transferLeadership(to));
                 context.step();

@@ -47,9 +47,17 @@ public final class QuorumController implements Controller {
 
     /** Returns whether a node's removal from the Raft group is in progress. */
     public static boolean isRemoving(StoreView view, String node) {
-        String description = new QuorumChange.Remove(node).description();
+        return isPending(view, new QuorumChange.Remove(node));
+    }
+
+    /** Returns whether a node's promotion is in progress, or has not been recorded in an event yet. */
+    public static boolean isPromoting(StoreView view, String node) {
+        return isPending(view, new QuorumChange.Promote(List.of(node)));
+    }
+
+    private static boolean isPending(StoreView view, QuorumChange change) {
         return PendingQuorumChange.of(view)
-                .filter(row -> row.description().equals(description))
+                .filter(row -> row.description().equals(change.description()))
                 .isPresent();
     }
 
