@@ -87,8 +87,8 @@ final class ChaosCheckersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "POWER_CUT:w2, false, 102, 24,",
-        "POWER_CUT:w2, false, 102, 25, failed",
+        "POWER_CUT:w2, false, 102, 12,",
+        "POWER_CUT:w2, false, 102, 13, failed",
         "POWER_CUT:w2, false, 104, 1, failed",
         "POWER_CUT:w2, false, 90, 1, failed",
         "POWER_CUT:m1, false, 101, 1, failed",

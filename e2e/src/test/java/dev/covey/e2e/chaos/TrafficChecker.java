@@ -8,11 +8,8 @@ import java.util.Map;
 /** Checks the failed requests of the site's and the VPN's clients, none of which retries. */
 final class TrafficChecker {
 
-    /**
-     * Each of the 12 clients may lose one request with its load balancer, and the next with an instance on the same
-     * worker.
-     */
-    private static final int MAX_LOST_REQUESTS = 2 * 12;
+    /** Each HTTP client has one connection, which ends with the worker that it goes through. */
+    private static final int HTTP_CLIENTS = 12;
 
     private static final double FAILOVER_SECONDS = 3;
 
@@ -59,6 +56,6 @@ final class TrafficChecker {
                 || timeline.during(failure.earliestCause(), failure.end)
                         .filter(entry -> entry.is(StepKind.POWER_CUT) && !entry.master())
                         .filter(cut -> failure.start < cut.start() + FAILOVER_SECONDS)
-                        .anyMatch(cut -> lostWithPower.merge(cut, 1, Integer::sum) <= MAX_LOST_REQUESTS);
+                        .anyMatch(cut -> lostWithPower.merge(cut, 1, Integer::sum) <= HTTP_CLIENTS);
     }
 }
