@@ -95,7 +95,8 @@ function Canvas(props: MapProps) {
         zoomOnDoubleClick={false}
         minZoom={0.15}
         maxZoom={1.6}
-        onlyRenderVisibleElements={topology.workers.length > 30}
+        // Mounting cards as they come into view costs far more than keeping all of them.
+        onlyRenderVisibleElements={false}
         deleteKeyCode={null}
         proOptions={{ hideAttribution: true }}
         aria-label="Map of the cluster"
