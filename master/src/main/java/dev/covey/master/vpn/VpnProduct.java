@@ -100,6 +100,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
         var devices = new DeviceRegistry(api.executor(), api.forwarder(), machine.tasks(), machine.time(), api.ids());
         var subscriptions = new SubscriptionService(
                 state.store()::view,
+                state.cache(),
                 api.seals()::open,
                 machine.time(),
                 new RoutingSnapshotCache(

@@ -27,6 +27,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnAccount;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.UserCredentials;
@@ -46,6 +47,7 @@ public final class SubscriptionService {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionService.class);
 
     private final Supplier<StoreView> views;
+    private final ResourceCache decoded;
     private final SecretUnsealer unsealer;
     private final InstantSource time;
     private volatile Consumer<Resource<UserSpec, UserStatus>> importedUrlUsed = _ -> {};
@@ -56,15 +58,18 @@ public final class SubscriptionService {
      * Creates the service.
      *
      * @param views supplies this master's latest store view
+     * @param decoded the cache shared by all readers of this store
      * @param time cluster time
      */
     public SubscriptionService(
             Supplier<StoreView> views,
+            ResourceCache decoded,
             SecretUnsealer unsealer,
             InstantSource time,
             RoutingSnapshotCache cache,
             AccountDetailsLoader details) {
         this.views = views;
+        this.decoded = decoded;
         this.unsealer = unsealer;
         this.time = time;
         this.cache = cache;
@@ -177,10 +182,10 @@ public final class SubscriptionService {
     }
 
     private Optional<Resource<UserSpec, UserStatus>> user(StoreView view, String token) {
-        var byImportedUrl =
-                OldToken.parse(token).flatMap(old -> old.user(new Resources(view), unsealer, time.instant()));
+        Resources resources = new Resources(view, decoded);
+        var byImportedUrl = OldToken.parse(token).flatMap(old -> old.user(resources, unsealer, time.instant()));
         byImportedUrl.ifPresent(importedUrlUsed);
-        return byImportedUrl.or(() -> TokenLookup.find(view, token));
+        return byImportedUrl.or(() -> TokenLookup.find(resources, token));
     }
 
     private String ownToken(Resource<UserSpec, UserStatus> user, String given) {

@@ -8,7 +8,6 @@ import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /** Finds the VPN user that a subscription token belongs to. */
@@ -20,14 +19,14 @@ final class TokenLookup {
      * Returns the token's user. The lookup uses a hash, so its timing reveals nothing about other tokens. The user's
      * own hash must match too, so a stale index row grants no access.
      */
-    static Optional<Resource<UserSpec, UserStatus>> find(StoreView view, String token) {
+    static Optional<Resource<UserSpec, UserStatus>> find(Resources resources, String token) {
         if (!BearerTokens.isSubscription(token)) {
             return Optional.empty();
         }
         String hash = BearerTokens.hash(token);
         return SecretIndex.SUBSCRIPTION
-                .id(view, hash)
-                .flatMap(id -> new Resources(view).get(VpnKinds.USER, id))
+                .id(resources.view(), hash)
+                .flatMap(id -> resources.get(VpnKinds.USER, id))
                 .filter(user -> Sha256Digests.constantTimeEquals(user.spec().subscriptionHash(), hash));
     }
 }

@@ -23,6 +23,7 @@ import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.token.BearerTokens;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -57,6 +58,7 @@ public final class SubscriptionFixture {
     /** What is tested. */
     public final SubscriptionService subscriptions = new SubscriptionService(
             store::view,
+            new ResourceCache(),
             (row, secret) -> ResourceSeeder.open(secret),
             clock,
             new RoutingSnapshotCache(telemetry, clock, "m1"),

@@ -10,6 +10,7 @@ import dev.covey.pki.RandomSource;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.token.BearerTokens;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.time.Clock;
 import java.lang.management.ManagementFactory;
@@ -42,6 +43,7 @@ public final class SubscriptionRate {
         this.sealer = new SecretSealer(SealKeys.generate(random), random);
         this.subscriptions = new SubscriptionService(
                 fixture.store::view,
+                new ResourceCache(),
                 sealer::openText,
                 Instant::now,
                 new RoutingSnapshotCache(new ClusterMetrics(), Clock.system(), "m1"),
