@@ -32,6 +32,8 @@ import dev.covey.store.peer.PeerNetwork;
 import dev.covey.store.proto.Rpc;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -165,17 +167,20 @@ public final class EtcdStore implements Store, AutoCloseable {
         }
         peers.reconcile();
         election.step(now);
+        peers.announce();
         if (local.leads() && local.config.mode() == StoreConfig.Mode.WITNESS) {
             quorum.successor().ifPresent(quorum::transferLeadership);
         }
-        if (local.leader().isPresent()
+        Duration untilSilent = election.untilLeaderIsSilent();
+        if (untilSilent.isPositive()
+                && local.leader().isPresent()
                 && leadership
                         .leadershipState()
                         .leader()
                         .filter(node -> !peers.state(node).isDown())
                         .isPresent()) {
             settledAt = now;
-            return settledPause(now);
+            return Collections.min(List.of(settledPause(now), untilSilent));
         }
         changedAt = now;
         mirroring.wake();

@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Starts a Raft election immediately when the leader's process is known to have exited, or its disk has stalled. The
- * election timeout then applies only to an unresponsive leader, so it can be long. Not thread-safe.
+ * Starts a Raft election without waiting for Raft's randomized timer, which takes up to two election timeouts. It does
+ * so at once when the leader's process is known to have exited, or its disk has stalled. It also does so when a
+ * majority of the voters miss the leader's heartbeats (decision 100). Not thread-safe.
  */
 final class FastElection {
 
     /** Voters campaign in turn, in case the first one's log is too short to win. */
     private static final Duration TURN = Duration.ofMillis(300);
+
+    /** The share of the election timeout after which heartbeats are overdue. The rest is for the election. */
+    private static final int SILENCE_PERCENT = 80;
 
     private final LocalMember local;
     private final PeerNetwork peers;
@@ -37,12 +41,17 @@ final class FastElection {
             downSince = OptionalLong.empty();
             campaigned = false;
         }
-        if (peers.state(leader).isHealthy()
+        boolean silent = !untilLeaderIsSilent().isPositive();
+        local.setSilentLeader(silent ? leader : "");
+        // This election skips Raft's pre-vote, so one member with a bad link must not be able to start it.
+        boolean lost = silent && local.hasMajorityWith(this::missesLeader);
+        if (!lost
+                && peers.state(leader).isHealthy()
                 && own.getLeader().equals(peers.state(leader).status().getLeader())
                 && !own.getLeader().isEmpty()) {
             downSince = OptionalLong.empty();
         }
-        if (downSince.isEmpty() && peers.state(leader).isDown()) {
+        if (downSince.isEmpty() && (lost || peers.state(leader).isDown())) {
             downSince = OptionalLong.of(now);
         }
         boolean alone = own.getLeader().isEmpty() && local.voters().equals(List.of(local.node()));
@@ -50,6 +59,20 @@ final class FastElection {
             campaigned = true;
             var _ = local.client.moveLeader(own.getMemberId());
         }
+    }
+
+    /** Returns the time until the leader's heartbeats are overdue; zero or less if they are. */
+    Duration untilLeaderIsSilent() {
+        return local.record
+                .electionTimeout()
+                .multipliedBy(SILENCE_PERCENT)
+                .dividedBy(100)
+                .minus(peers.silence(leader));
+    }
+
+    private boolean missesLeader(String node) {
+        return peers.isOpen(node)
+                && peers.state(node).status().getSilentLeader().equals(leader);
     }
 
     private boolean isOwnTurn(long now) {

@@ -122,6 +122,11 @@ final class LeadershipTracker implements StoreLeadership {
         });
     }
 
+    @Override
+    public boolean hasRecentQuorum() {
+        return held.isPresent() && local.hasMajorityWith(peers::wasHeardRecently);
+    }
+
     private static UnavailableException notActive() {
         return new UnavailableException("this master is not the active one");
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 
 /** The status of the local etcd, as this member and its peers use it. Thread-safe. */
 final class LocalMember implements PeerNetwork.Owner {
@@ -24,6 +25,7 @@ final class LocalMember implements PeerNetwork.Owner {
     private volatile MemberStatus raft;
     private volatile Rpc.StatusResponse answered = Rpc.StatusResponse.getDefaultInstance();
     private volatile String crashLoop = "";
+    private volatile String silentLeader = "";
     private volatile boolean diskStalled;
     private volatile int wantedTimeoutMillis;
 
@@ -59,6 +61,7 @@ final class LocalMember implements PeerNetwork.Owner {
                 .setKeyHash(keys.keyHash())
                 .setKeysVersion(config.cipher().version())
                 .setWantedElectionTimeoutMillis(wantedTimeoutMillis)
+                .setSilentLeader(silentLeader)
                 .build();
     }
 
@@ -81,6 +84,11 @@ final class LocalMember implements PeerNetwork.Owner {
 
     void setWantedTimeout(Duration wanted) {
         wantedTimeoutMillis = (int) wanted.toMillis();
+    }
+
+    /** Reports the leader whose heartbeats are overdue, or with an empty id that there is none. */
+    void setSilentLeader(String node) {
+        silentLeader = node;
     }
 
     boolean isDiskStalled() {
@@ -111,6 +119,15 @@ final class LocalMember implements PeerNetwork.Owner {
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
+    }
+
+    /** Returns whether the condition holds for a majority of the voters. This member counts without being tested. */
+    boolean hasMajorityWith(Predicate<String> peer) {
+        List<String> voters = voters();
+        return voters.stream()
+                        .filter(node -> node.equals(node()) || peer.test(node))
+                        .count()
+                > voters.size() / 2;
     }
 
     /** Asks etcd for its status. Blocks until it answers or the call times out. */

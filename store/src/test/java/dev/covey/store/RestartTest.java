@@ -70,6 +70,23 @@ class RestartTest {
     }
 
     @Test
+    void aFrozenLeaderIsReplacedBeforeRaftsOwnTimerEnds() {
+        Duration timeout = Duration.ofSeconds(30);
+        try (TestCluster cluster = new TestCluster(root, timeout).withMasters("b", "c")) {
+            until("the standbys know each other", () -> hearsAll(cluster.member("b")) && hearsAll(cluster.member("c")));
+            cluster.write("k", "1");
+            cluster.member("a").signalEtcd("STOP");
+            long since = Clock.system().nanos();
+            try {
+                until("a standby takes over", () -> cluster.claimants().size() == 2);
+                assertThat(Clock.system().since(since)).isBetween(timeout.dividedBy(2), timeout);
+            } finally {
+                cluster.member("a").signalEtcd("CONT");
+            }
+        }
+    }
+
+    @Test
     void aMemberThatStartsWithoutQuorumServesStaleReadsOnly() {
         try (TestCluster cluster = new TestCluster(root, TIMEOUT).withMasters("b", "c")) {
             cluster.write("k", "1");

@@ -21,6 +21,14 @@ public interface StoreLeadership {
      */
     CompletionStage<Void> confirm();
 
+    /**
+     * Returns whether this member is active and has just heard from a majority. A commit will then most likely get an
+     * answer. This is a hint, and no substitute for {@link #confirm}.
+     */
+    default boolean hasRecentQuorum() {
+        return false;
+    }
+
     /** Removes the listener when closed. */
     interface Registration extends AutoCloseable {
         @Override

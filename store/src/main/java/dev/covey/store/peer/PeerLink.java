@@ -54,6 +54,7 @@ final class PeerLink implements AutoCloseable {
     private final Clock clock;
     private final ServerSocketChannel socket;
     private final StepLoop poller;
+    final PeerContact contact;
 
     private final Set<PeerTunnel> tunnels = ConcurrentHashMap.newKeySet();
 
@@ -83,6 +84,7 @@ final class PeerLink implements AutoCloseable {
         this.network = network;
         this.tasks = tasks;
         this.clock = clock;
+        contact = new PeerContact(clock);
         Files.deleteIfExists(local.getPath());
         socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
@@ -148,6 +150,7 @@ final class PeerLink implements AutoCloseable {
             PeerState before = state;
             record(current.connection().receive());
             delays.record(clock.since(askedAt), clock.nanos());
+            contact.polled(clock.since(askedAt));
             boolean idle = before.caughtUp() && before.status().equals(state.status()) && own.equals(lastSent);
             lastSent = own;
             closeIdle(TUNNEL_IDLE.plus(timeout()), POOL_IDLE);
@@ -300,7 +303,7 @@ final class PeerLink implements AutoCloseable {
         if (tunnels.size() >= MAX_TUNNELS) {
             throw new IOException("too many tunnels");
         }
-        PeerTunnel tunnel = new PeerTunnel(remote, etcd, clock);
+        PeerTunnel tunnel = new PeerTunnel(remote, etcd, contact, clock);
         tunnels.add(tunnel);
         try {
             // A stream may carry bytes in one direction only, so the poller detects an unresponsive member instead.

@@ -95,10 +95,12 @@ public final class PeerNetwork implements AutoCloseable {
             }
         }
         inbound.stream().filter(peer -> directory.isRemoved(peer.node)).forEach(PeerConnection::close);
-        announce();
     }
 
-    /** Tells the other members at once if this one has started, stopped, or follows another leader. Does not block. */
+    /**
+     * Tells the other members at once if this one has started or stopped, or has lost or changed its leader. Does not
+     * block.
+     */
     public void announce() {
         MemberRole role = MemberRole.of(owner.status());
         if (!role.equals(announced)) {
@@ -155,6 +157,18 @@ public final class PeerNetwork implements AutoCloseable {
     public boolean isOpen(String node) {
         PeerLink link = links.get(node);
         return link != null && link.isOpen();
+    }
+
+    /** Returns how long a member's etcd has sent nothing; zero for this member and for unknown ones. */
+    public Duration silence(String node) {
+        PeerLink link = links.get(node);
+        return link == null ? Duration.ZERO : link.contact.silence();
+    }
+
+    /** Returns whether a member was heard so recently, for its distance, that asking it again would tell little. */
+    public boolean wasHeardRecently(String node) {
+        PeerLink link = links.get(node);
+        return link != null && link.isOpen() && link.contact.isRecent(timeout().dividedBy(4));
     }
 
     /** Returns whether a member, which may be this one, has a running database and answers. */

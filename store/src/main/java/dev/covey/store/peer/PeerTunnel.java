@@ -21,12 +21,14 @@ final class PeerTunnel implements Closeable {
 
     private final PeerConnection remote;
     private final SocketChannel etcd;
+    private final PeerContact contact;
     private final Clock clock;
     private volatile long usedAt;
 
-    PeerTunnel(PeerConnection remote, SocketChannel etcd, Clock clock) {
+    PeerTunnel(PeerConnection remote, SocketChannel etcd, PeerContact contact, Clock clock) {
         this.remote = remote;
         this.etcd = etcd;
+        this.contact = contact;
         this.clock = clock;
         this.usedAt = clock.nanos();
     }
@@ -77,6 +79,7 @@ final class PeerTunnel implements Closeable {
             for (int length = remote.in.readUnsignedShort(); length > 0; length = remote.in.readUnsignedShort()) {
                 byte[] chunk = new byte[length];
                 remote.in.readFully(chunk);
+                contact.received();
                 writeToEtcd(ByteBuffer.wrap(chunk));
                 usedAt = clock.nanos();
             }

@@ -142,7 +142,8 @@ public final class CommandRunner {
 
     /** A transaction checks what it has read, so the local view will do for commands that change something. */
     private CompletionStage<StoreView> view(List<CommandAttempt> attempts) {
-        boolean recent = Duration.between(committedAt, time.instant()).abs().compareTo(QUORUM_ASSUMED) < 0;
+        boolean recent = Duration.between(committedAt, time.instant()).abs().compareTo(QUORUM_ASSUMED) < 0
+                || store.leadership().hasRecentQuorum();
         if (recent && attempts.stream().noneMatch(CommandAttempt::needsConfirmation)) {
             return CompletableFuture.completedStage(store.view());
         }
