@@ -4,6 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyDriver;
+import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.NamespaceLab;
 import dev.covey.model.elastic.ClientPolicy;
 import dev.covey.node.fixtures.FreePorts;
 import dev.covey.runtime.time.Clock;
@@ -19,6 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,27 +62,68 @@ record BalancerBench(BenchReport report) {
 
     private record Round(double perSecond, double p99Millis) {}
 
+    /** Measures with the instances on the load balancer's machine. */
     void run() throws IOException {
-        if (!Files.isExecutable(WRK) || !Files.isExecutable(PlainHaproxy.PROGRAM)) {
-            report.say("wrk or HAProxy is not on this machine (packages wrk, haproxy): the balancer is left out.");
+        if (!hasPrograms()) {
             return;
         }
-        measure(1, "1-site");
-        measure(200, "200-sites");
+        Path directory = TempDirectories.make();
+        try (PlainHaproxy instances = PlainHaproxy.instances(directory, "127.0.0.1")) {
+            measure(instances, 1, "1-site");
+            measure(instances, 200, "200-sites");
+        } finally {
+            TempDirectories.delete(directory);
+        }
     }
 
-    private void measure(int count, String name) throws IOException {
+    /** Measures with the instances in another zone. */
+    void runAcrossZones(Duration roundTrip) throws IOException {
+        if (!hasPrograms()) {
+            return;
+        }
+        Path directory = TempDirectories.make();
+        try (NamespaceLab lab = NamespaceLab.open()) {
+            LabHost near = lab.host("balancer", 1);
+            LabHost far = lab.host("instances", 2);
+            far.away(roundTrip.dividedBy(2));
+            try (PlainHaproxy instances = on(far, () -> PlainHaproxy.instances(directory, far.address()))) {
+                on(near, () -> {
+                    measure(instances, 1, "other-zone");
+                    return true;
+                });
+            }
+        } finally {
+            TempDirectories.delete(directory);
+        }
+    }
+
+    /** Runs a task in a host's network, which the processes that it starts inherit. */
+    private static <T> T on(LabHost host, Callable<T> task) throws IOException {
+        try (ExecutorService thread = Executors.newSingleThreadExecutor(host.threads())) {
+            return thread.submit(task).get();
+        } catch (ExecutionException | InterruptedException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private boolean hasPrograms() {
+        boolean found = Files.isExecutable(WRK) && Files.isExecutable(PlainHaproxy.PROGRAM);
+        if (!found) {
+            report.say("wrk or HAProxy is not on this machine (packages wrk, haproxy): the balancer is left out.");
+        }
+        return found;
+    }
+
+    private void measure(PlainHaproxy instances, int count, String name) throws IOException {
         List<String> hosts = IntStream.range(0, count)
                 .mapToObj("site%d.example.org"::formatted)
                 .toList();
         Path directory = TempDirectories.make();
         HaproxyDriver driver = new HaproxyDriver(directory.resolve("covey"), System.getenv(), Clock.system());
-        try (PlainHaproxy instances = PlainHaproxy.instances(directory);
-                PlainHaproxy usual = instances.balancer(hosts, "http-reuse safe")) {
+        try (PlainHaproxy usual = instances.balancer(hosts, "http-reuse safe")) {
             int port = FreePorts.free();
-            List<BalancerItem> sites = hosts.stream()
-                    .map(host -> site(host, port, instances.ports()))
-                    .toList();
+            List<BalancerItem> sites =
+                    hosts.stream().map(host -> site(host, port, instances)).toList();
             await().atMost(Duration.ofMinutes(1)).until(() -> reconcile(driver, sites));
             for (int i = 0; i < WARM_UP_PASSES; i++) {
                 reconcile(driver, sites);
@@ -106,7 +153,7 @@ record BalancerBench(BenchReport report) {
     }
 
     /** A site with the default settings and a health check. */
-    private static BalancerItem site(String host, int port, List<Integer> instances) {
+    private static BalancerItem site(String host, int port, PlainHaproxy instances) {
         String id = host.substring(0, host.indexOf('.'));
         BalancerItem.Builder site = BalancerItem.newBuilder()
                 .setId(id)
@@ -116,10 +163,12 @@ record BalancerBench(BenchReport report) {
                 .setMaxConnectionsPerClient(ClientPolicy.DEFAULT.maxConnectionsPerClient());
         site.getBackendBuilder().setHealthIntervalSeconds(PlainHaproxy.CHECK_SECONDS);
         site.getSiteBuilder().setTlsPort(port).addRoutesBuilder().setHost(host);
-        instances.forEach(each -> site.addMembersBuilder()
-                .setInstance(id + "-" + each)
-                .setHost("127.0.0.1")
-                .setPort(each));
+        instances
+                .ports()
+                .forEach(each -> site.addMembersBuilder()
+                        .setInstance(id + "-" + each)
+                        .setHost(instances.address())
+                        .setPort(each));
         return site.build();
     }
 

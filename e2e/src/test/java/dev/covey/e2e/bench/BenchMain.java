@@ -93,7 +93,10 @@ public final class BenchMain {
             case "membership" -> new MembershipBench(report).run();
             case "elastic" -> new ElasticBench(report).growth();
             case "rollout" -> new ElasticBench(report).rollouts();
-            case "balancer" -> new BalancerBench(report).run();
+            case "balancer" -> {
+                new BalancerBench(report).run();
+                new BalancerBench(report).runAcrossZones(DistanceBench.ROUND_TRIP);
+            }
             case "vpn" -> new VpnBench(report).run();
             case "scheduler" -> new SchedulerBench(report).run();
 

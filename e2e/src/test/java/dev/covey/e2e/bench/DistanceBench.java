@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 /** Measures writes on three masters that are a round trip of 100 ms apart. Each client runs on its master's host. */
 record DistanceBench(BenchReport report) {
 
-    private static final Duration ROUND_TRIP = Duration.ofMillis(100);
+    static final Duration ROUND_TRIP = Duration.ofMillis(100);
 
-    /** An administrator's writes have pauses between them, after which a master first confirms its quorum. */
+    /** An administrator's writes have pauses between them. */
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     void run() throws IOException {

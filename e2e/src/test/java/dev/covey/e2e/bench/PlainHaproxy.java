@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Runs an HAProxy with a configuration that is written by hand, on these ports of the loopback interface. */
-record PlainHaproxy(Process process, Path directory, List<Integer> ports) implements AutoCloseable {
+/** Runs an HAProxy with a configuration that is written by hand, on these ports of an IPv4 address. */
+record PlainHaproxy(Process process, Path directory, String address, List<Integer> ports) implements AutoCloseable {
 
     static final Path PROGRAM = Path.of("/usr/sbin/haproxy");
 
@@ -31,16 +31,16 @@ record PlainHaproxy(Process process, Path directory, List<Integer> ports) implem
             """;
 
     /** Starts two web servers that answer every request with 1 KiB, and take little of the processors. */
-    static PlainHaproxy instances(Path directory) throws IOException {
+    static PlainHaproxy instances(Path directory, String address) throws IOException {
         List<Integer> ports = FreePorts.free(2);
         String sections = """
                 global
                     nbthread 1
                 frontend instances
-                    bind 127.0.0.1:%d,127.0.0.1:%d
+                    bind %s:%d,%s:%d
                     http-request return status 200 content-type text/plain string %s
-                """.formatted(ports.get(0), ports.get(1), "x".repeat(1024));
-        return start(directory, sections, ports);
+                """.formatted(address, ports.get(0), address, ports.get(1), "x".repeat(1024));
+        return start(directory, sections, address, ports);
     }
 
     /** Starts a load balancer for these instances, with a backend for each host that has the given options. */
@@ -58,9 +58,9 @@ record PlainHaproxy(Process process, Path directory, List<Integer> ports) implem
                             %s
                             option httpchk GET /
                             default-server check inter %ds
-                            server one 127.0.0.1:%d
-                            server two 127.0.0.1:%d
-                        """.formatted(host, options, CHECK_SECONDS, ports.get(0), ports.get(1)))
+                            server one %s:%d
+                            server two %s:%d
+                        """.formatted(host, options, CHECK_SECONDS, address, ports.get(0), address, ports.get(1)))
                 .collect(Collectors.joining());
         String frontend = """
                 frontend https
@@ -69,10 +69,11 @@ record PlainHaproxy(Process process, Path directory, List<Integer> ports) implem
                     http-request set-header X-Forwarded-Proto https
                     use_backend %%[req.hdr(host),lower,map(%s)]
                 """.formatted(port, certificate, map);
-        return start(directory, frontend + backends, List.of(port));
+        return start(directory, frontend + backends, "127.0.0.1", List.of(port));
     }
 
-    private static PlainHaproxy start(Path directory, String sections, List<Integer> ports) throws IOException {
+    private static PlainHaproxy start(Path directory, String sections, String address, List<Integer> ports)
+            throws IOException {
         Path file = Files.writeString(directory.resolve(ports.getFirst() + ".cfg"), DEFAULTS + sections);
         // Linux shares the processors among sessions, and Covey's HAProxy has its own.
         Process process = new ProcessBuilder("setsid", PROGRAM.toString(), "-db", "-f", file.toString())
@@ -81,8 +82,8 @@ record PlainHaproxy(Process process, Path directory, List<Integer> ports) implem
                 .start();
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), ports.getFirst()).close());
-        return new PlainHaproxy(process, directory, ports);
+                .untilAsserted(() -> new Socket(InetAddress.ofLiteral(address), ports.getFirst()).close());
+        return new PlainHaproxy(process, directory, address, ports);
     }
 
     @Override

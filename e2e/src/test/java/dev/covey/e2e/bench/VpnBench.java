@@ -80,7 +80,7 @@ record VpnBench(BenchReport report) {
                         IdGenerator.secure(),
                         tasks))
                 .toList();
-        try (PlainHaproxy instances = PlainHaproxy.instances(directory);
+        try (PlainHaproxy instances = PlainHaproxy.instances(directory, "127.0.0.1");
                 PlainHaproxy site = instances.balancer(List.of("localhost"), "");
                 PlainXray plain = new PlainXray()) {
             int ours = plain.client(open(drivers, site.ports().getFirst()));
