@@ -42,10 +42,10 @@ final class LauncherTest {
     }
 
     @Test
-    void onlyAMasterWithMoreThanTwoCoresOptimizesAllItsCode() throws IOException {
-        assertThat(startWithCores(2, "server")).contains("/share/jit.options", "/share/jit.json");
-        assertThat(startWithCores(3, "server")).doesNotContain("/share/jit");
-        assertThat(startWithCores(64, "join s")).contains("/share/jit.options", "/share/jit.json");
+    void onlyAMasterOptimizesAllItsCodeAndUsesTheTrainingRun() {
+        assertThat(start("server")).contains("/share/jit-master.options").doesNotContain("-AOTReplayTraining");
+        assertThat(start("join s")).contains("/share/jit.options", "/share/jit.json", "-AOTReplayTraining");
+        assertThat(start("status")).contains("-AOTReplayTraining");
     }
 
     @Test
@@ -143,12 +143,6 @@ final class LauncherTest {
         assertThat(start("server --data-dir " + data)).contains("/worker.aot");
         assertThat(start("--data-dir=" + data + " server")).contains("/worker.aot");
         assertThat(start("server")).contains("/server.aot");
-    }
-
-    private String startWithCores(int cores, String line) throws IOException {
-        BashRunner.program(home.resolve("path/nproc"), "#!/bin/sh\necho " + cores + "\n");
-        String command = "PATH='%s':$PATH exec '%s' %s".formatted(home.resolve("path"), launcher, line);
-        return BashRunner.run(Map.of(), "bash", "-c", command).out();
     }
 
     private String start(String line) {

@@ -30,7 +30,7 @@ public final class BuiltProgram {
 
     /** JVM options for nodes that live for a minute on a busy machine. They leave out the work that pays off later. */
     public static String flags() {
-        return "-XX:TieredStopAtLevel=1"
+        return "-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining"
                 // As with both compilers. A smaller code cache causes full collections that no user has.
                 + " -XX:ReservedCodeCacheSize=240m";
     }
