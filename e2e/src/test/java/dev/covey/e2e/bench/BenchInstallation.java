@@ -46,8 +46,17 @@ final class BenchInstallation {
         }
 
         static long resident(ProcessHandle process) {
+            return statusBytes(process, "VmRSS:");
+        }
+
+        /** Returns the resident bytes without the pages of files, which the kernel can evict and processes share. */
+        static long anonymous(ProcessHandle process) {
+            return statusBytes(process, "RssAnon:");
+        }
+
+        private static long statusBytes(ProcessHandle process, String field) {
             try (Stream<String> status = Files.lines(Path.of("/proc/" + process.pid() + "/status"))) {
-                return status.filter(line -> line.startsWith("VmRSS:"))
+                return status.filter(line -> line.startsWith(field))
                         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) << 10)
                         .sum();
             } catch (IOException e) {

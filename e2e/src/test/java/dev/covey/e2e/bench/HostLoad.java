@@ -12,9 +12,10 @@ import java.util.List;
  * What the processes of some test hosts have used since they started, in sum.
  *
  * @param residentBytes counts shared pages for each process, as separate servers would
+ * @param anonymousBytes the resident bytes that no file backs
  * @param networkBytes sent and received on {@code eth0}, with headers
  */
-record HostLoad(double processorSeconds, long residentBytes, long networkBytes) {
+record HostLoad(double processorSeconds, long residentBytes, long anonymousBytes, long networkBytes) {
 
     static HostLoad of(List<LabHost> hosts) {
         return of(hosts, "java|etcd|xray");
@@ -29,6 +30,7 @@ record HostLoad(double processorSeconds, long residentBytes, long networkBytes) 
         return new HostLoad(
                 processorSeconds(processes),
                 processes.stream().mapToLong(BenchInstallation.Node::resident).sum(),
+                processes.stream().mapToLong(BenchInstallation.Node::anonymous).sum(),
                 hosts.stream().mapToLong(HostLoad::networkBytes).sum());
     }
 

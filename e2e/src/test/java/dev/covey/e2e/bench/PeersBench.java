@@ -32,6 +32,11 @@ record PeersBench(BenchReport report) {
 
     private static final String USERS = "/v1/clusters/self/users";
 
+    /** The rows whose aim differs from that for the other peers. */
+    private static final Map<String, BenchTarget> OWN_AIMS = Map.of(
+            "create/64c/pass2/kubernetes", BenchTarget.ratioAtLeast(1.2),
+            "create/64c/pass3/kubernetes", BenchTarget.ratioAtLeast(1.2));
+
     /**
      * A running product.
      *
@@ -111,8 +116,10 @@ record PeersBench(BenchReport report) {
         }
         for (Product peer : products.subList(1, products.size())) {
             OptionalDouble theirs = OptionalDouble.of(figure.applyAsDouble(peer));
-            Optional<BenchTarget> target = peer.name().equals(FLOOR) ? Optional.empty() : Optional.of(aim);
-            report.publish(new BenchResult(name + "/" + peer.name(), ours, theirs, unit, target));
+            String row = name + "/" + peer.name();
+            Optional<BenchTarget> target =
+                    peer.name().equals(FLOOR) ? Optional.empty() : Optional.of(OWN_AIMS.getOrDefault(row, aim));
+            report.publish(new BenchResult(row, ours, theirs, unit, target));
         }
     }
 

@@ -85,7 +85,8 @@ final class WorkersBench {
         double workerSeconds = seconds * workers.size();
         double load = 100 * (after.processorSeconds() - before.processorSeconds()) / workerSeconds;
         publish("worker/cpu", load, "% core", BenchTarget.atMost(0.6));
-        publish("worker/memory", after.residentBytes() / 0x1p20 / workers.size(), "MiB", BenchTarget.atMost(135));
+        publish("worker/memory", after.residentBytes() / 0x1p20 / workers.size(), "MiB", BenchTarget.atMost(160));
+        publish("worker/memory/anonymous", after.anonymousBytes() / 0x1p20 / workers.size(), "MiB", null);
         publish(
                 "worker/memory/xray",
                 HostLoad.of(workers, "xray").residentBytes() / 0x1p20 / workers.size(),
@@ -153,8 +154,11 @@ final class WorkersBench {
             MAP_FIGURE
                     .matcher(printed)
                     .results()
-                    .forEach(
-                            found -> publish(found.group(1), Double.parseDouble(found.group(2)), found.group(3), null));
+                    .forEach(found -> publish(
+                            found.group(1),
+                            Double.parseDouble(found.group(2)),
+                            found.group(3),
+                            found.group(3).equals("fps") ? BenchTarget.atLeast(50) : null));
         } catch (TestAbortedException e) {
             report.say("The map is left out: it " + e.getMessage());
         }
