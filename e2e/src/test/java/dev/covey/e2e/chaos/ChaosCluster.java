@@ -77,10 +77,10 @@ final class ChaosCluster {
                 mkdir -p /etc/systemd/system/covey.service.d
                 cat >/etc/systemd/system/covey.service.d/java.conf <<'END'
                 [Service]
-                Environment="COVEY_JAVA_OPTS=%s -XX:TieredStopAtLevel=4 -Dcovey.log=INFO"
+                Environment="COVEY_JAVA_OPTS=%s %s -Dcovey.log=INFO"
                 END
                 sync -f /
-                """.formatted(BuiltProgram.flags()));
+                """.formatted(BuiltProgram.flags(), BuiltProgram.cryptographyFlags()));
         return host;
     }
 

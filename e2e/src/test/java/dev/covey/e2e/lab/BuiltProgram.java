@@ -47,7 +47,12 @@ public final class BuiltProgram {
 
     /** The same for a node that encrypts or hashes many megabytes; {@code share/jit.options} says why. */
     public static String bulkNodeEnvironment() {
-        return environment(nodeFlags() + " -XX:TieredStopAtLevel=4");
+        return environment(nodeFlags() + " " + cryptographyFlags());
+    }
+
+    /** JVM options, to follow {@link #flags}, with which any node optimizes its cryptography as a worker does. */
+    public static String cryptographyFlags() {
+        return "@%1$s/share/jit.options -Dcovey.compilerDirectives=%1$s/share/jit.json".formatted(HOME);
     }
 
     /** Huge pages save page faults, which are slow in a virtual machine. */
