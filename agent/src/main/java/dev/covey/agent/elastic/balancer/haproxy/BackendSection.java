@@ -16,10 +16,11 @@ final class BackendSection {
     private static final String FALLBACK_HOST = "localhost";
 
     /**
-     * Idle connections are closed soon, so that this rarely races with the keep-alive timeout of an application. A
-     * thread opens a connection rather than take another thread's last ones, which is expensive.
+     * An idle connection is closed after about three delays, before the keep-alive timeout of usual applications:
+     * Gunicorn has 2 s, Node.js and Apache have 5 s. A thread opens a connection rather than take another thread's last
+     * ones, which is expensive.
      */
-    private static final String POOL = " pool-max-conn -1 pool-purge-delay 2s pool-low-conn 2";
+    private static final String POOL = " pool-max-conn -1 pool-purge-delay 500ms pool-low-conn 2";
 
     /** Event streams and gRPC are left out, because each of their messages must arrive at once. */
     private static final String COMPRESSED_TYPES = "text/html text/plain text/css text/csv text/xml text/javascript"
@@ -87,8 +88,8 @@ final class BackendSection {
     }
 
     /**
-     * Clients share the connections to members. With HTTP/1.1, a client's first request gets a new one, because only a
-     * later request can be repeated by the client if the member has just closed the connection.
+     * Clients share the connections to members. With HTTP/1.1, a client's first request gets a new one, so that a
+     * client with a single request never meets a connection that the member is closing.
      */
     private List<String> http(String name) {
         List<String> rules = new ArrayList<>(List.of(policy.http2() ? "http-reuse always" : "http-reuse safe"));

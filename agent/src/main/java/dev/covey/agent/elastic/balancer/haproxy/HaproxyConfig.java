@@ -52,6 +52,7 @@ final class HaproxyConfig {
                 "    maxconn " + maxConnections(PROCESS_LIMITS),
                 "    stats socket " + socket + " mode 600 level admin expose-fd listeners",
                 "    ssl-default-bind-options ssl-min-ver TLSv1.2",
+                "    lua-load ../" + RetryRules.SCRIPT_FILE,
                 // The cookies and tokens of single sign-on outgrow HAProxy's 16 KB and 101 headers.
                 "    tune.bufsize 32768",
                 "    tune.http.maxhdr 256");

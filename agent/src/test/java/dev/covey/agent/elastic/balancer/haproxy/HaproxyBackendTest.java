@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the real HAProxy checks, chooses and retries members. */
 final class HaproxyBackendTest {
@@ -105,11 +107,35 @@ final class HaproxyBackendTest {
         losses.set(100);
         assertThat(request("POST /page", "")).startsWith("HTTP/1.1 502");
         assertThat(losses).hasValue(99);
-        assertThat(request("GET /page", "")).doesNotStartWith(OK);
+        assertThat(request("GET /page", "")).startsWith("HTTP/1.1 502");
         assertThat(losses).hasValue(97);
 
         losses.set(0);
         assertThat(request("GET /page", "")).startsWith(OK);
+    }
+
+    /** Like a browser, curl repeats a request after a refused stream, or if a connection that it reused closes. */
+    @ParameterizedTest
+    @CsvSource({
+        "--http1.1, POST, 1",
+        "--http1.1, GET, 2",
+        "--http2-prior-knowledge, POST, 1",
+        "--http2-prior-knowledge, GET, 2"
+    })
+    void aClientIsNotInvitedToRepeatALostRequest(String protocol, String method, int attempts) throws IOException {
+        awaitMembers();
+        String home = "http://127.0.0.1:" + balancer.getPort() + "/";
+        List<String> curl =
+                new ArrayList<>(List.of("curl", "-s", "-m", "30", "-w", "%{http_code}", protocol, "-X", method));
+        if (protocol.equals("--http1.1")) {
+            curl.add(home);
+        }
+        curl.add(home + "crash");
+
+        assertThat(new ProcessBuilder(curl).start().getInputStream())
+                .asString(ISO_8859_1)
+                .endsWith("502");
+        assertThat(received("/crash")).isEqualTo(attempts);
     }
 
     @Test
