@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts a Raft election without waiting for Raft's randomized timer, which takes up to two election timeouts. It does
@@ -13,6 +15,8 @@ import java.util.OptionalLong;
  * majority of the voters miss the leader's heartbeats (decision 100). Not thread-safe.
  */
 final class FastElection {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FastElection.class);
 
     /** Voters campaign in turn, in case the first one's log is too short to win. */
     private static final Duration TURN = Duration.ofMillis(300);
@@ -52,6 +56,7 @@ final class FastElection {
             downSince = OptionalLong.empty();
         }
         if (downSince.isEmpty() && (lost || peers.state(leader).isDown())) {
+            LOG.info("the leader {} {}", leader, lost ? "is silent for most voters" : "is down");
             downSince = OptionalLong.of(now);
         }
         boolean alone = own.getLeader().isEmpty() && local.voters().equals(List.of(local.node()));
