@@ -7,7 +7,7 @@ import dev.covey.agent.elastic.balancer.haproxy.HaproxyDriver;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.NamespaceLab;
 import dev.covey.model.elastic.ClientPolicy;
-import dev.covey.node.fixtures.FreePorts;
+import dev.covey.runtime.net.FreePorts;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.MemberStatus;

@@ -2,8 +2,8 @@ package dev.covey.e2e.bench;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.node.fixtures.FreePorts;
 import dev.covey.pki.ca.PlaceholderCertificate;
+import dev.covey.runtime.net.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

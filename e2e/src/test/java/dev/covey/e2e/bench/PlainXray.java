@@ -1,9 +1,9 @@
 package dev.covey.e2e.bench;
 
 import dev.covey.model.json.Json;
-import dev.covey.node.fixtures.FreePorts;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.net.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

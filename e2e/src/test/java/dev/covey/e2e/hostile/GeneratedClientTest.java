@@ -3,7 +3,7 @@ package dev.covey.e2e.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.covey.node.fixtures.FreePorts;
+import dev.covey.runtime.net.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

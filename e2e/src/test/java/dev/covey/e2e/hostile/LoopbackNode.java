@@ -2,7 +2,7 @@ package dev.covey.e2e.hostile;
 
 import dev.covey.e2e.lab.BuiltProgram;
 import dev.covey.model.json.Json;
-import dev.covey.node.fixtures.FreePorts;
+import dev.covey.runtime.net.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

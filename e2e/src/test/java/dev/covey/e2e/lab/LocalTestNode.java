@@ -2,8 +2,8 @@ package dev.covey.e2e.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.node.fixtures.FreePorts;
 import dev.covey.node.fixtures.ShellRunner;
+import dev.covey.runtime.net.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.covey.runtime.net.FreePorts;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.MemberStatus;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class HaproxyBackendTest {
     void begin(@TempDir Path directory) throws IOException {
         haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
         assumeTrue(haproxy.isAvailable(), "haproxy is not installed");
-        balancer.setPort(freePort());
+        balancer.setPort(FreePorts.block());
         for (String name : List.of("one", "two", "three")) {
             members.add(new ScriptedMember(name, this::application));
             balancer.addMembers(members.getLast().item());
@@ -206,7 +206,7 @@ final class HaproxyBackendTest {
         balancer.getBackendBuilder().setStickyCookie("covey-b");
         awaitMembers();
         String member = member(request("GET /", ""));
-        balancer.setId("other").setPort(freePort()).clearMembers();
+        balancer.setId("other").setPort(FreePorts.block()).clearMembers();
         members.reversed().forEach(each -> balancer.addMembers(each.item()));
         awaitMembers();
         assertStaysOn(member);
@@ -269,12 +269,6 @@ final class HaproxyBackendTest {
 
     private static void until(Callable<Boolean> condition) {
         await().atMost(BOUND).until(condition);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            return free.getLocalPort();
-        }
     }
 
     private String request(String line, String headers) throws IOException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
+import dev.covey.runtime.net.FreePorts;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BackendItem;
 import dev.covey.wire.v1.BalancerItem;
@@ -61,13 +62,7 @@ final class HaproxyDriverTest {
         this.directory = directory;
         haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
         assumeTrue(haproxy.isAvailable(), "haproxy is not installed");
-        port = freePort();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            return free.getLocalPort();
-        }
+        port = FreePorts.block();
     }
 
     @AfterEach
@@ -220,7 +215,7 @@ final class HaproxyDriverTest {
     @Test
     void eachHostNameGetsItsOwnCertificate() throws Exception {
         BalancerItem.Builder secure = balancer(member("one")).toBuilder()
-                .setTlsPort(freePort())
+                .setTlsPort(FreePorts.block())
                 .setOnlyTls(true)
                 .setAccount("print");
         for (String name : List.of("a.example.org", "b.example.org")) {

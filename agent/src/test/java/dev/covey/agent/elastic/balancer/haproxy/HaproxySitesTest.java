@@ -10,6 +10,7 @@ import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.agent.platform.requests.TaskOutput;
+import dev.covey.runtime.net.FreePorts;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
@@ -62,8 +63,8 @@ final class HaproxySitesTest {
         two = new WebMember();
         haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
         assumeTrue(haproxy.isAvailable(), "haproxy is not installed");
-        http = freePort();
-        tls = freePort();
+        http = FreePorts.block();
+        tls = FreePorts.block();
     }
 
     @AfterEach
@@ -147,7 +148,7 @@ final class HaproxySitesTest {
 
     @Test
     void tlsIsPassedThroughOrEndedByName() throws Exception {
-        int application = freePort();
+        int application = FreePorts.block();
         certified(site("app", two, "own.example.org"), "own.example.org")
                 .clearSite()
                 .clearPort()
@@ -195,7 +196,7 @@ final class HaproxySitesTest {
 
     @Test
     void addingAndRemovingTwoHundredSitesCutsNoConnection() throws Exception {
-        int own = freePort();
+        int own = FreePorts.block();
         site("shop", one, "shop.example.org").setPort(own);
         awaitMembers();
         Future<String> slow = startSlowRequest();
@@ -308,7 +309,7 @@ final class HaproxySitesTest {
                     .setHttp(httpMode);
             api.getBackendBuilder().setHttp2(true);
             if (!shared) {
-                api.clearSite().clearPort().setTlsPort(freePort());
+                api.clearSite().clearPort().setTlsPort(FreePorts.block());
             }
             for (GrpcEcho server : List.of(first, later)) {
                 api.getMembersBuilder(0).setInstance("api-" + server.port()).setPort(server.port());
@@ -353,7 +354,7 @@ final class HaproxySitesTest {
 
     @Test
     void anAccessLogHasTheRequestsOfItsSiteAcrossReloadsAndAgents() throws Exception {
-        int own = freePort();
+        int own = FreePorts.block();
         site("shop", one, "shop.example.org")
                 .setPort(own)
                 .addTrustedProxies("127.0.0.2")
@@ -511,11 +512,5 @@ final class HaproxySitesTest {
         command.addAll(target);
         command.addAll(List.of(options));
         return new String(new ProcessBuilder(command).start().getInputStream().readAllBytes(), UTF_8);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            return free.getLocalPort();
-        }
     }
 }

@@ -10,6 +10,7 @@ import dev.covey.agent.elastic.balancer.LoadBalancerReconciler;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.runtime.net.FreePorts;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
@@ -18,7 +19,6 @@ import dev.covey.wire.v1.MemberStatus;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,9 +62,7 @@ final class HaproxyTrafficTest {
         two = new WebMember();
         haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
         assumeTrue(haproxy.isAvailable(), "haproxy is not installed");
-        try (ServerSocket free = new ServerSocket(0)) {
-            balancer.setPort(free.getLocalPort()).addMembers(one.item());
-        }
+        balancer.setPort(FreePorts.block()).addMembers(one.item());
     }
 
     @AfterEach
