@@ -42,9 +42,13 @@ final class LauncherTest {
     }
 
     @Test
-    void onlyAMasterOptimizesAllItsCodeAndUsesTheTrainingRun() {
-        assertThat(start("server")).contains("/share/jit-master.options").doesNotContain("-AOTReplayTraining");
-        assertThat(start("join s")).contains("/share/jit.options", "/share/jit.json", "-AOTReplayTraining");
+    void onlyAMasterWithEnoughMemoryOptimizesAllItsCode() throws IOException {
+        assertThat(startWithMegabytes(960, "server")).contains("/share/jit.options", "/share/jit.json");
+        assertThat(startWithMegabytes(1950, "server"))
+                .contains("/share/jit-master.options")
+                .doesNotContain("-AOTReplayTraining");
+        assertThat(startWithMegabytes(64_000, "join s"))
+                .contains("/share/jit.options", "/share/jit.json", "-AOTReplayTraining");
         assertThat(start("status")).contains("-AOTReplayTraining");
     }
 
@@ -143,6 +147,14 @@ final class LauncherTest {
         assertThat(start("server --data-dir " + data)).contains("/worker.aot");
         assertThat(start("--data-dir=" + data + " server")).contains("/worker.aot");
         assertThat(start("server")).contains("/server.aot");
+    }
+
+    private String startWithMegabytes(int megabytes, String line) throws IOException {
+        Path memory = Files.writeString(home.resolve("meminfo"), "MemTotal: " + megabytes * 1024 + " kB\n");
+        Path copy = launcher.resolveSibling("covey-with-memory");
+        BashRunner.program(copy, Files.readString(launcher).replace("/proc/meminfo", memory.toString()));
+        return BashRunner.run(Map.of(), "bash", "-c", "exec '" + copy + "' " + line)
+                .out();
     }
 
     private String start(String line) {
