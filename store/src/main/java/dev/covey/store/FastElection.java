@@ -68,11 +68,9 @@ final class FastElection {
 
     /** Returns the time until the leader's heartbeats are overdue; zero or less if they are. */
     Duration untilLeaderIsSilent() {
-        return local.record
-                .electionTimeout()
-                .multipliedBy(SILENCE_PERCENT)
-                .dividedBy(100)
-                .minus(peers.silence(leader));
+        return peers.untilSilent(
+                leader,
+                local.record.electionTimeout().multipliedBy(SILENCE_PERCENT).dividedBy(100));
     }
 
     private boolean missesLeader(String node) {

@@ -5,14 +5,16 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.List;
 
 /** When another member's etcd last sent something, and how far away that member is. Thread-safe. */
 final class PeerContact {
 
     /** The shortest of this many polls is the round trip. The others may have waited for a processor. */
-    private static final int POLLS = 5;
+    private static final int POLLS = 10;
 
     private static final int RECENT_ROUND_TRIPS = 10;
+    private static final int SILENT_JITTERS = 10;
 
     private final Clock clock;
     private final Deque<Duration> polls = new ArrayDeque<>(Collections.nCopies(POLLS, Duration.ZERO));
@@ -34,7 +36,17 @@ final class PeerContact {
         polls.addLast(time);
     }
 
-    Duration silence() {
+    /**
+     * Returns the time until the member counts as silent; zero or less if it does. The limit grows while polls are
+     * delayed, because a busy machine also delays heartbeats (decision 44).
+     */
+    synchronized Duration untilSilent(Duration least) {
+        Duration jitter = Collections.max(polls).minus(Collections.min(polls));
+        return Collections.max(List.of(least, jitter.multipliedBy(SILENT_JITTERS)))
+                .minus(silence());
+    }
+
+    private Duration silence() {
         return clock.since(receivedAt);
     }
 

@@ -159,10 +159,15 @@ public final class PeerNetwork implements AutoCloseable {
         return link != null && link.isOpen();
     }
 
-    /** Returns how long a member's etcd has sent nothing; zero for this member and for unknown ones. */
-    public Duration silence(String node) {
+    /**
+     * Returns the time until a member's etcd counts as silent; zero or less if it does. This member and unknown ones
+     * never do.
+     *
+     * @param least the silence that counts for a member that has answered promptly so far
+     */
+    public Duration untilSilent(String node, Duration least) {
         PeerLink link = links.get(node);
-        return link == null ? Duration.ZERO : link.contact.silence();
+        return link == null ? least : link.contact.untilSilent(least);
     }
 
     /** Returns whether a member was heard so recently, for its distance, that asking it again would tell little. */

@@ -9,25 +9,34 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerContactTest {
 
+    private final FakeClock clock = new FakeClock();
+    private final PeerContact contact = new PeerContact(clock);
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
-            a distant member between two heartbeats, 100 100 100 100 100,   200, true
-            a distant member that has gone silent,   100 100 100 100 100,   500, false
-            a near member between two heartbeats,    1 1 1 1 1,             200, false
-            a near member on a busy machine,         300 1 300 300 300,     200, false
-            a member that has moved away,            1 100 100 100 100 100, 200, true
-            a member whose distance is not known,    100,                   0,   false
+            a distant member between two heartbeats, 100, 100, 200,  true,  false
+            a distant member that misses heartbeats, 100, 100, 500,  false, false
+            a distant member that has frozen,        300, 300, 1600, false, true
+            a near member between two heartbeats,    1,   1,   200,  false, false
+            a near member that has frozen,           1,   50,  1600, false, true
+            a busy member between two heartbeats,    1,   300, 200,  false, false
+            a busy member that pauses,               1,   300, 1600, false, false
+            a busy member that has frozen,           1,   300, 3000, false, true
             """)
-    void contactIsRecentInProportionToTheDistance(String name, String pollMillis, int silenceMillis, boolean recent) {
-        FakeClock clock = new FakeClock();
-        PeerContact contact = new PeerContact(clock);
-        for (String millis : pollMillis.split(" ", -1)) {
-            contact.polled(Duration.ofMillis(Long.parseLong(millis)));
+    void silenceIsJudgedByDistanceAndLoad(
+            String name, int fastMillis, int slowMillis, int silenceMillis, boolean recent, boolean silent) {
+        contact.polled(Duration.ofMinutes(1));
+        for (int i = 0; i < 5; i++) {
+            contact.polled(Duration.ofMillis(fastMillis));
+            contact.polled(Duration.ofMillis(slowMillis));
         }
         clock.advance(Duration.ofMinutes(1));
         contact.received();
         clock.advance(Duration.ofMillis(silenceMillis));
 
         assertThat(contact.isRecent(Duration.ofMillis(500))).as(name).isEqualTo(recent);
+        assertThat(!contact.untilSilent(Duration.ofMillis(1600)).isPositive())
+                .as(name)
+                .isEqualTo(silent);
     }
 }
