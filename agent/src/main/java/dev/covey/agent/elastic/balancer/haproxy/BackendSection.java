@@ -16,9 +16,9 @@ final class BackendSection {
     private static final String FALLBACK_HOST = "localhost";
 
     /**
-     * An idle connection is closed after about three delays, before the keep-alive timeout of usual applications:
-     * Gunicorn has 2 s, Node.js and Apache have 5 s. A thread opens a connection rather than take another thread's last
-     * ones, which is expensive.
+     * A single idle connection is closed after 1.5 s, and the last of twenty after 3 s. So this rarely races with the
+     * keep-alive timeout of an application: Node.js and Apache have 5 s. A thread opens a connection rather than take
+     * another thread's last ones, which is expensive.
      */
     private static final String POOL = " pool-max-conn -1 pool-purge-delay 500ms pool-low-conn 2";
 
