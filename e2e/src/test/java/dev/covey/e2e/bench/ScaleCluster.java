@@ -109,10 +109,6 @@ final class ScaleCluster implements AutoCloseable {
     void addWorkers(List<LabHost> hosts) {
         join(hosts, "worker");
         workers.addAll(hosts);
-        hosts.stream().gather(Gatherers.windowFixed(JOINS_AT_ONCE)).forEach(this::addInbounds);
-    }
-
-    private void addInbounds(List<LabHost> hosts) {
         ApiClient api = api();
         for (LabHost host : hosts) {
             String name = host.name();
