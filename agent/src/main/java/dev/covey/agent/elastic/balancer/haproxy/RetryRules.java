@@ -18,7 +18,13 @@ final class RetryRules {
     /** The name of {@link #SCRIPT} in the directory of the process. */
     static final String SCRIPT_FILE = "no-response.lua";
 
-    /** Runs only for requests that fail. HAProxy 3.0 also runs it when the client has left, which is no error. */
+    /**
+     * Runs only for requests that fail. HAProxy 3.0 also runs it when the client has left, which is no error.
+     *
+     * <p>Only a {@code done} without a reply ends the request's side of the stream. Without that, the compression
+     * filter waits for ever, and blocks the client's connection. {@code pcall} keeps that first call from ending the
+     * script.
+     */
     static final String SCRIPT = """
             core.register_action("no-response", { "tcp-res" }, function(txn)
                 if txn.f.txn_sess_term_state and txn.f:txn_sess_term_state():match("^[Cc]") then
@@ -26,6 +32,7 @@ final class RetryRules {
                 end
                 local waited = txn.f:date(0, "ms") - txn:get_var("txn.began")
                 local timedOut = waited >= 0.9 * txn.f:cur_server_timeout()
+                pcall(txn.done, txn)
                 txn:done({
                     status = timedOut and 504 or 502,
                     headers = { ["content-type"] = { "text/plain" }, ["cache-control"] = { "no-cache" } },

@@ -138,6 +138,19 @@ final class HaproxyBackendTest {
         assertThat(received("/crash")).isEqualTo(attempts);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, GET", "true, POST", "false, GET"})
+    void aConnectionServesFurtherRequestsAfterALostOne(boolean compression, String method) throws IOException {
+        balancer.getBackendBuilder().setCompression(compression);
+        awaitMembers();
+        String urls = "http://127.0.0.1:" + balancer.getPort() + "/{crash,next}";
+        assertThat(new ProcessBuilder("curl", "-s", "-m", "30", "-w", "[%{http_code}]", "-X", method, urls)
+                        .start()
+                        .getInputStream())
+                .asString(ISO_8859_1)
+                .containsSubsequence("[502]", "[200]");
+    }
+
     @Test
     void retriesHaveABudget() throws IOException {
         awaitMembers();
