@@ -183,7 +183,9 @@ final class ScaleCluster implements AutoCloseable {
 
     /** Starts a node on each host, all at once, and waits until they are ready. */
     void start(List<LabHost> hosts, String arguments) {
-        String command = "env -u COVEY_JAVA_OPTS JAVA_HOME=%s %s"
+        // Linux shares processors equally between sessions (autogroups in sched(7)), and each Xray has its own. In one
+        // common session, all nodes together would get the share of one Xray.
+        String command = "setsid env -u COVEY_JAVA_OPTS JAVA_HOME=%s %s"
                 .formatted(System.getProperty("java.home"), String.join(" ", installation.command(arguments)));
         hosts.forEach(host -> nodes.put(host, host.start("node-" + System.nanoTime(), command)));
         for (LabHost host : hosts) {
