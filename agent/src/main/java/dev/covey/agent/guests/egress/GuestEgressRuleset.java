@@ -72,7 +72,7 @@ record GuestEgressRuleset(
         nodeInstances.forEach(each -> destination.append("iifname \"%s\" ip saddr %s goto node_instance\n"
                 .formatted(BridgeNames.name(node, each.getNetwork()), CidrBlock.parse(each.getAddress()))));
         return CHAINS
-                + DestinationRules.chains(nodes, "fib daddr type local")
+                + DestinationRules.chains(nodes, "fib daddr type local", true)
                 + chain("guest", GUEST_RULES)
                 + chain(
                         "name_servers",

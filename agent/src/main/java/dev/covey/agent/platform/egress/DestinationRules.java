@@ -23,9 +23,10 @@ public final class DestinationRules {
      *
      * @param nodes open TCP ports by address of the cluster's nodes
      * @param local matches packets to this machine
+     * @param alsoPrivate whether the open ports are reached at private addresses too
      */
-    public static String chains(Map<InetAddress, Set<Integer>> nodes, String local) {
-        return chain("nodes", nodeRules(nodes, local))
+    public static String chains(Map<InetAddress, Set<Integer>> nodes, String local, boolean alsoPrivate) {
+        return chain("nodes", nodeRules(nodes, local, alsoPrivate ? "goto pass" : "return"))
                 + chain("internet", "jump nodes\n" + match(SpecialNetworks.ALL, "goto refuse") + "goto pass\n");
     }
 
@@ -40,12 +41,12 @@ public final class DestinationRules {
                 + "goto internet\n";
     }
 
-    private static String nodeRules(Map<InetAddress, Set<Integer>> nodes, String local) {
+    private static String nodeRules(Map<InetAddress, Set<Integer>> nodes, String local, String verdict) {
         Map<String, Set<String>> open = new TreeMap<>();
         nodes.forEach(
                 (address, ports) -> ports.forEach(port -> open.computeIfAbsent(family(address), _ -> new TreeSet<>())
                         .add(address.getHostAddress() + " . " + port)));
-        return rules(open, "daddr . tcp dport", "return")
+        return rules(open, "daddr . tcp dport", verdict)
                 + match(nodes.keySet().stream().map(DestinationRules::single).toList(), "goto refuse")
                 // Every address of this machine, whether the masters know it or not.
                 + local + " goto refuse\n"

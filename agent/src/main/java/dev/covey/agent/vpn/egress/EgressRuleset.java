@@ -102,7 +102,7 @@ record EgressRuleset(
         // These bytes may be anything, and the site's name may resolve to an internal address.
         text.append(
                 chain("handshake", ownPortRule() + bothFamilies(HANDSHAKE_RULES) + DestinationRules.allowing(allowed)));
-        text.append(DestinationRules.chains(nodes, "oif lo"));
+        text.append(DestinationRules.chains(nodes, "oif lo", false));
         text.append(chain("torrents", TORRENT_RULES));
         own.forEach((number, rules) -> text.append(chain("class_" + number, rules)));
         return text.append(chain("classify", classRules())).toString();

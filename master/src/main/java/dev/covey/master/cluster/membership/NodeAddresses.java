@@ -11,6 +11,8 @@ import dev.covey.model.cluster.ExposureSettings;
 import dev.covey.model.cluster.StableAddress;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.net.HostLiterals;
+import dev.covey.model.net.SpecialNetworks;
 import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FromAgent;
@@ -146,6 +148,7 @@ public final class NodeAddresses implements DispatchFeature {
         for (Resource<NodeSpec, NodeStatus> node : resources.list(CoreKinds.NODE)) {
             Set<Integer> open = ports(byNode, node.id());
             open.add(node.spec().ports().https());
+            open.addAll(ports(balancersByNode, node.id()));
 
             if (exposure.needsSubscriptionPort(node.spec())) {
                 open.add(exposure.subscriptionPort());
@@ -154,6 +157,14 @@ public final class NodeAddresses implements DispatchFeature {
             hosts.addAll(node.spec().hosts());
             virtualIp.filter(_ -> node.spec().master()).ifPresent(hosts::add);
             hosts.forEach(host -> ports(byHost, host).addAll(open));
+            // Guests reach these ports at private addresses too, so a worker's report must not add such an address.
+            List<String> unconfirmed = ObservedAddresses.of(resources.view(), node.id()).stream()
+                    .filter(host -> !node.spec().hosts().contains(host)
+                            && HostLiterals.parse(host)
+                                    .filter(SpecialNetworks::isPublic)
+                                    .isEmpty())
+                    .toList();
+            hosts.removeAll(unconfirmed);
             hosts.forEach(host -> ports(balancersByHost, host).addAll(ports(balancersByNode, node.id())));
         }
         balancersByHost.forEach((host, bound) -> ports(byHost, host).addAll(bound));
