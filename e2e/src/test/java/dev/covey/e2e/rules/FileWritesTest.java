@@ -27,7 +27,7 @@ final class FileWritesTest {
                     """,
             "scratch files, which nothing reads after a restart",
             """
-                    ArchiveProgram ArchiveTasks ArchiveWorkspace ImageExporter
+                    ArchiveProgram ArchiveTasks ArchiveWorkspace ImageExporter RegistryPulls
                     ArrivingContainer ContainerFiles ContainerSnapshot RootSender
                     ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory

@@ -6,6 +6,7 @@ import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.node.contact.BlobDownloader;
 import dev.covey.node.contact.KnownMasters;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -35,6 +37,9 @@ public final class NodeImageStore {
 
     private static final int MAX_NAMED = 10;
 
+    /** An image can have hundreds of layers, and each download holds a chunk in memory. */
+    private static final int MAX_DOWNLOADS = 4;
+
     /** A component that needs images. */
     public enum User {
         CONTAINERS,
@@ -46,6 +51,7 @@ public final class NodeImageStore {
     private final BlobStore blobs;
     private final BlobDownloader contents;
     private final TaskRunner tasks;
+    private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS, true);
     private final Set<String> fetching = ConcurrentHashMap.newKeySet();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final Map<User, Set<String>> needed = new ConcurrentHashMap<>();
@@ -121,7 +127,12 @@ public final class NodeImageStore {
 
     private void fetch(String digest, long bytes) {
         try {
-            contents.fetch(digest, bytes);
+            downloads.acquire();
+            try {
+                contents.fetch(digest, bytes);
+            } finally {
+                downloads.release();
+            }
         } catch (FileNotFoundException e) {
             lost.add(digest);
             failures.put(digest, e.getMessage() + ". Import the same image again under its name");
@@ -165,20 +176,25 @@ public final class NodeImageStore {
      */
     public void follow(Resources resources) {
         var all = resources.list(GuestKinds.IMAGE).stream().map(Resource::spec).toList();
-        keep(User.MASTER, all.stream().map(ImageSpec::digest).collect(Collectors.toSet()));
-        for (ImageSpec image : all) {
+        Set<String> digests = all.stream()
+                .flatMap(image -> image.blobs().stream())
+                .map(ImageBlob::digest)
+                .collect(Collectors.toSet());
+        keep(User.MASTER, digests);
+        for (ImageBlob blob : all.stream()
+                .filter(ImageSpec::complete)
+                .flatMap(image -> image.blobs().stream())
+                .distinct()
+                .toList()) {
             try {
-                if (image.complete()) {
-                    Optional<Path> _ = get(image.digest(), image.bytes());
-                }
+                Optional<Path> _ = get(blob.digest(), blob.bytes());
             } catch (TaskException e) {
                 LOG.warn("this master has no copy of an image yet: {}", e.getMessage());
             }
         }
-        lost.removeIf(digest -> blobs.find(digest).isPresent()
-                || all.stream().noneMatch(image -> image.digest().equals(digest)));
+        lost.removeIf(digest -> blobs.find(digest).isPresent() || !digests.contains(digest));
         List<String> names = resources.list(GuestKinds.IMAGE).stream()
-                .filter(image -> lost.contains(image.spec().digest()))
+                .filter(image -> image.spec().blobs().stream().anyMatch(blob -> lost.contains(blob.digest())))
                 .map(image -> "'" + image.name() + "'")
                 .sorted()
                 .limit(MAX_NAMED)

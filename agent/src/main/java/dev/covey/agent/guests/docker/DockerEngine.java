@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
@@ -21,7 +22,6 @@ import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +72,8 @@ public final class DockerEngine implements InstanceEngine {
     private final AppliedSettings applied;
     private final SecretMounts secrets;
     private final ContainerRoots roots;
+    private final ImageLoader images;
+    private final RegistryPulls pulls;
     private final UserNamespaces users;
     private final Set<String> inSnapshot = ConcurrentHashMap.newKeySet();
 
@@ -140,6 +142,8 @@ public final class DockerEngine implements InstanceEngine {
         this.profile = new AppArmorProfile(programs);
         this.profileKeeper = host.keeper();
         this.roots = new ContainerRoots(access, repository + "-root");
+        this.images = new ImageLoader(access, repository);
+        this.pulls = new RegistryPulls(access);
     }
 
     @Override
@@ -159,7 +163,7 @@ public final class DockerEngine implements InstanceEngine {
 
     /** Returns the log, command and image operations for these containers, which use {@code tasks}. */
     public InstanceOperations operations(TaskRunner tasks) {
-        return new DockerOperations(this, access, logs, tasks);
+        return new DockerOperations(this, access, pulls, logs, tasks);
     }
 
     @Override
@@ -253,31 +257,19 @@ public final class DockerEngine implements InstanceEngine {
         boolean same = applied.find(instance.getId())
                 .filter(old -> old.getImage().equals(instance.getImage()))
                 .isPresent();
-        return same && exists(root) ? root : image(instance.getImage());
-    }
-
-    private String image(String digest) {
-        return repository + ":" + digest;
+        return same && exists(root) ? root : images.name(instance.getImage());
     }
 
     @Override
     public void load(String digest, String layout, Path content) throws InstanceException {
-        access.call("to import the image", docker -> {
-            if (layout.equals("root")) {
-                load(docker, new RootArchive(content, digest, image(digest)), digest);
-            } else {
-                try (ForeignArchive archive = new ForeignArchive(content)) {
-                    load(docker, archive.image(image(digest)), digest);
-                }
-            }
-            return null;
-        });
+        images.loadFile(digest, layout, content);
     }
 
-    private void load(DockerConnection docker, RootArchive image, String digest) throws IOException {
-        try (InputStream in = image.open()) {
-            docker.load(in, repository, digest);
-        }
+    @Override
+    public boolean loadImage(InstanceItem instance, ImageFetcher files) throws InstanceException {
+        return instance.getLayout().equals("layers")
+                ? images.loadLayers(instance, files)
+                : InstanceEngine.super.loadImage(instance, files);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.covey.agent.guests.docker;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
@@ -13,22 +14,20 @@ import dev.covey.wire.v1.Size;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
-record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive logs, TaskRunner tasks)
+record DockerOperations(
+        DockerEngine engine, DockerConnection access, RegistryPulls pulls, LogArchive logs, TaskRunner tasks)
         implements InstanceOperations {
 
     private static final long POLL_MILLIS = 500;
     private static final int CHUNK_BYTES = 16 << 10;
-    private static final String DEFAULT_REGISTRY = "https://index.docker.io/v1/";
 
     /** A followed log may produce no output for as long as its reader stays connected. */
     private static final Duration FOLLOW_TIMEOUT = Duration.ofDays(365);
@@ -97,34 +96,8 @@ record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive
     }
 
     @Override
-    public void pull(Pull what, OutputStream to) throws InstanceException {
-        String reference = what.getReference();
-        access.call("to pull " + reference, docker -> {
-            Optional<String> before = docker.imageId(reference);
-            EngineRequest pull = docker.request("POST", "/images/create").query("fromImage", reference);
-            if (!what.getUser().isEmpty()) {
-                byte[] login = Json.bytes(Map.of(
-                        "username", what.getUser(), "password", what.getPassword(), "serveraddress", DEFAULT_REGISTRY));
-                pull.header("X-Registry-Auth", Base64.getUrlEncoder().encodeToString(login));
-            }
-            pull.timeout(EngineRequest.COPY_TIMEOUT).progress(_ -> {});
-            String image =
-                    docker.imageId(reference).orElseThrow(() -> new IOException("the image is missing after the pull"));
-            try (InputStream content = export(docker, image)) {
-                content.transferTo(to);
-            } finally {
-                if (before.isEmpty()) {
-                    docker.removeImage(reference);
-                }
-            }
-            return null;
-        });
-    }
-
-    private static InputStream export(DockerConnection docker, String image) throws IOException {
-        return docker.request("GET", "/images/" + image + "/get")
-                .timeout(EngineRequest.COPY_TIMEOUT)
-                .open();
+    public void pull(Pull what, Path scratch, NodeReplyStream out) throws InstanceException {
+        pulls.pull(what, scratch, out);
     }
 
     private static String createExec(DockerConnection docker, String instance, RunCommand what) throws IOException {

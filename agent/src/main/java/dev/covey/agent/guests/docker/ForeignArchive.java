@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +22,6 @@ import tools.jackson.databind.JsonNode;
 final class ForeignArchive implements AutoCloseable {
 
     private static final int MAX_JSON_BYTES = 4 << 20;
-    private static final int MAX_LAYERS = 500;
 
     /** Bounds nested indexes and chains of symlinks. */
     private static final int MAX_DEPTH = 4;
@@ -38,13 +38,12 @@ final class ForeignArchive implements AutoCloseable {
         return Path.of("/", name).normalize();
     }
 
-    /** Returns the files and settings of its last image under a name. The result is valid until this is closed. */
-    RootArchive image(String name) throws IOException {
+    /** Returns the names of its last image's files: the configuration, and then the layers from the lowest. */
+    List<String> files() throws IOException {
         if (entries.containsKey(plain("manifest.json"))) {
             JsonNode images = json("manifest.json");
             JsonNode last = images.path(images.size() - 1);
-            return image(
-                    name,
+            return files(
                     last.path("Config").asString(""),
                     last.path("Layers").valueStream().map(JsonNode::asString));
         }
@@ -59,30 +58,55 @@ final class ForeignArchive implements AutoCloseable {
                     .orElseThrow(
                             () -> new IOException("the archive contains no image for " + RootArchive.ARCHITECTURE))));
         }
-        return image(
-                name,
+        return files(
                 blob(manifest.path("config")),
                 manifest.path("layers").valueStream().map(ForeignArchive::blob));
+    }
+
+    private static List<String> files(String configuration, Stream<String> layers) throws IOException {
+        List<String> all = Stream.concat(Stream.of(configuration), layers).toList();
+        if (all.size() - 1 > PulledImage.MAX_LAYERS) {
+            throw new IOException("the archive's layers are too many");
+        }
+        return all;
     }
 
     private static String blob(JsonNode descriptor) {
         return "blobs/" + descriptor.path("digest").asString("").replace(':', '/');
     }
 
-    private RootArchive image(String name, String configFile, Stream<String> layerFiles) throws IOException {
-        JsonNode config = json(configFile);
-        List<String> files = layerFiles.toList();
-        JsonNode digests = config.at("/rootfs/diff_ids");
-        if (files.size() != digests.size() || files.size() > MAX_LAYERS) {
-            throw new IOException("the archive's layers do not match its configuration, or are too many");
-        }
+    /** Returns the files and settings of its last image under a name. The result is valid until this is closed. */
+    RootArchive image(String name) throws IOException {
+        List<String> all = files();
+        JsonNode config = json(all.getFirst());
+        List<String> files = all.subList(1, all.size());
+        List<String> digests = layerDigests(config, files.size());
         List<RootArchive.ImageLayer> layers = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             TarArchiveEntry entry = file(files.get(i));
-            String digest = digests.path(i).asString("").replaceFirst("^sha256:", "");
-            layers.add(new RootArchive.ImageLayer(() -> tar.getInputStream(entry), entry.getSize(), digest));
+            layers.add(new RootArchive.ImageLayer(() -> tar.getInputStream(entry), entry.getSize(), digests.get(i)));
         }
         return new RootArchive(layers, name, config.path("config"));
+    }
+
+    /** Returns the digests of the uncompressed layers that a configuration lists, which must be this many. */
+    static List<String> layerDigests(JsonNode config, int count) throws IOException {
+        List<String> digests = hexadecimal(config.at("/rootfs/diff_ids"));
+        if (digests.size() != count) {
+            throw new IOException("the archive's layers do not match its configuration");
+        }
+        return digests;
+    }
+
+    /** Returns a list of digests without the name of their algorithm. */
+    static List<String> hexadecimal(JsonNode digests) {
+        return digests.valueStream()
+                .map(each -> each.asString("").replaceFirst("^sha256:", ""))
+                .toList();
+    }
+
+    InputStream open(String name) throws IOException {
+        return tar.getInputStream(file(name));
     }
 
     /** Docker stores a layer that occurs twice as a symlink. */
@@ -102,7 +126,12 @@ final class ForeignArchive implements AutoCloseable {
     }
 
     private JsonNode json(String name) throws IOException {
-        try (InputStream in = tar.getInputStream(file(name))) {
+        return readJson(open(name));
+    }
+
+    /** Reads JSON of a bounded size, and closes the stream. */
+    static JsonNode readJson(InputStream in) throws IOException {
+        try (in) {
             return Json.readTree(in.readNBytes(MAX_JSON_BYTES));
         }
     }

@@ -4,7 +4,6 @@ import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeReply;
-import dev.covey.wire.v1.Pull;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -14,8 +13,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
- * Sends instance snapshots and pulled images to a master. The master needs the digest before the content, so each image
- * is first written to a temporary file. Thread-safe.
+ * Sends instance snapshots to a master. The master needs the digest before the content, so each image is first written
+ * to a temporary file. Thread-safe.
  *
  * @param directory holds the temporary files
  */
@@ -31,11 +30,6 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
     /** Sends a snapshot of an instance's disk. */
     void snapshot(String instance, NodeReplyStream out) throws InstanceException, IOException {
         send(to -> operations.save(instance, to), directory, out);
-    }
-
-    /** Pulls an image from a registry and sends it. */
-    void pull(Pull what, NodeReplyStream out) throws InstanceException, IOException {
-        send(to -> operations.pull(what, to), directory, out);
     }
 
     /** Sends an image by way of a temporary file in a directory. */

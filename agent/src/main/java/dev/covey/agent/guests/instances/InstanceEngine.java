@@ -86,6 +86,15 @@ public interface InstanceEngine {
     /** Returns whether the engine must {@link #load} the instance's image. */
     boolean needsImage(InstanceItem instance) throws InstanceException;
 
+    /** Imports the instance's image. Returns false while it is still being downloaded. */
+    default boolean loadImage(InstanceItem instance, ImageFetcher files) throws InstanceException {
+        Optional<Path> content = files.get(instance.getImage(), instance.getImageLength());
+        if (content.isPresent()) {
+            load(instance.getImage(), instance.getLayout(), content.get());
+        }
+        return content.isPresent();
+    }
+
     /** Imports an image from a file. */
     void load(String digest, String layout, Path content) throws InstanceException;
 

@@ -6,7 +6,6 @@ import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MigrationItem;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -467,14 +466,7 @@ final class InstanceLifecycle {
 
     /** Returns whether the engine has what it needs of the instance's image. */
     private boolean loadImage(InstanceItem one) throws InstanceException {
-        if (!engine.needsImage(one)) {
-            return true;
-        }
-        Optional<Path> content = dependencies.images().get(one.getImage(), one.getImageLength());
-        if (content.isPresent()) {
-            engine.load(one.getImage(), one.getLayout(), content.get());
-        }
-        return content.isPresent();
+        return !engine.needsImage(one) || engine.loadImage(one, dependencies.images());
     }
 
     private ItemStatus begin(

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.instances;
 
+import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.wire.v1.Pull;
 import dev.covey.wire.v1.ReadLog;
@@ -7,6 +8,7 @@ import dev.covey.wire.v1.RunCommand;
 import dev.covey.wire.v1.Size;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
@@ -31,8 +33,12 @@ public interface InstanceOperations {
     /** Exports an instance's current disk as an image in {@code docker save} format. */
     void save(String instance, OutputStream to) throws InstanceException;
 
-    /** Pulls an image from a registry and exports it in {@code docker save} format. */
-    void pull(Pull what, OutputStream to) throws InstanceException;
+    /**
+     * Pulls an image from a registry. Sends the list of its files, and then those that the master lacks.
+     *
+     * @param scratch a directory for temporary files
+     */
+    void pull(Pull what, Path scratch, NodeReplyStream out) throws InstanceException;
 
     /** Runs a command in an instance and returns its exit code. */
     int run(String instance, RunCommand what, Input in, TaskOutput out) throws InstanceException;

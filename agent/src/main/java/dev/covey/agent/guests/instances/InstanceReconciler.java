@@ -6,6 +6,7 @@ import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
@@ -324,7 +325,9 @@ public final class InstanceReconciler implements StepLoop.Step {
                 .keepOnly(assigned.values().stream()
                         .filter(one -> !lifecycles.containsKey(one.getId())
                                 || lifecycles.get(one.getId()).awaitsImage())
-                        .map(InstanceItem::getImage)
+                        .flatMap(one -> Stream.concat(
+                                Stream.of(one.getImage()),
+                                one.getLayersList().stream().map(Content::getDigest)))
                         .collect(Collectors.toSet()));
     }
 }

@@ -52,8 +52,8 @@ public record InstanceTasks(Function<String, InstanceOperations> operations, Res
         return 0;
     }
 
-    private int pull(NodeRequest request, NodeReplyStream reply) throws InstanceException, IOException {
-        new ImageExporter(operations.apply(""), scratch).pull(request.getPull(), reply);
+    private int pull(NodeRequest request, NodeReplyStream reply) throws InstanceException {
+        operations.apply("").pull(request.getPull(), scratch, reply);
         return 0;
     }
 }

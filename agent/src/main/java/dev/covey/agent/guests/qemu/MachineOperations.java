@@ -4,6 +4,7 @@ import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.volumes.RootDiskExporter;
+import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
@@ -13,6 +14,7 @@ import dev.covey.wire.v1.RunCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
@@ -123,7 +125,7 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks) imple
     }
 
     @Override
-    public void pull(Pull what, OutputStream to) throws InstanceException {
+    public void pull(Pull what, Path scratch, NodeReplyStream out) throws InstanceException {
         throw new InstanceException("Only a container engine pulls images from a registry.");
     }
 }

@@ -385,7 +385,9 @@ final class InstancesTest {
                     .doesNotContain("authentication");
             machines.covey(master, pull + login);
             assertThat(machines.covey(master, "image list")).containsPattern("pulled .* ready");
-            assertThat(machines.tried(master, pull + login)).contains("already an image");
+            assertThat(machines.covey(master, pull + login)).contains("; 0 KiB of it were new");
+            assertThat(machines.tried(master, pull.replace("pulled", "web") + login))
+                    .contains("already an image");
             // As after a restore.
             master.run("rm /var/lib/covey/images/"
                     + TestMachines.asked(master, "images/pulled").path("digest").asString());

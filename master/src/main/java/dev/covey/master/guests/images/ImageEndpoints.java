@@ -20,6 +20,7 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.Destination;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -84,8 +85,13 @@ public final class ImageEndpoints {
                                 Column.of("Format", "layout"),
                                 Column.of("Size", "bytes", ValueFormat.TRAFFIC),
                                 Column.text("State", "{complete:ready/incomplete}"),
+                                Column.of("From", "reference").detail(),
                                 Column.of("Digest", "digest").detail()),
-                starts(":pull", "Pulls an image from a registry, using a worker.", PullImageRequest.class, this::pull),
+                starts(
+                        ":pull",
+                        "Pulls an image from a registry, using a worker. The name of an earlier pull moves to the new content.",
+                        PullImageRequest.class,
+                        this::pull),
                 starts(
                         ":download",
                         "Downloads an image from a URL and verifies its checksum.",
@@ -142,8 +148,7 @@ public final class ImageEndpoints {
                 body.name(),
                 body.reference(),
                 body.login().orElse(""),
-                body.node().orElse(""),
-                lacksContent(body.name()));
+                body.node().orElse(""));
         return executor.accept(call, start);
     }
 
@@ -170,6 +175,7 @@ public final class ImageEndpoints {
     private ApiResponse upload(ApiCall call) {
         var image = executor.reader().local().find(GuestKinds.IMAGE, call.variable("image"));
         ImageSpec spec = image.spec();
+        FieldChecks.require(spec.pulled().isEmpty(), "image", "cannot be uploaded, because it comes from a registry.");
         byte[] content = call.request().body();
         long arrived = append(spec, BlobChunks.offset(call), content);
         if (arrived == spec.bytes() && !spec.complete()) {

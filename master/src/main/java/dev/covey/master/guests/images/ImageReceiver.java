@@ -10,6 +10,7 @@ import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -71,12 +72,7 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
         }
         boolean complete = false;
         try {
-            for (long arrived = 0; arrived < image.bytes(); ) {
-                ByteBuffer piece = MessageBytes.of(worker.next().getOutput());
-                int length = piece.remaining();
-                long _ = images.append(image.digest(), image.bytes(), arrived, piece);
-                arrived += length;
-            }
+            receive(worker, new ImageBlob(image.digest(), image.bytes()));
             String id = context.resources().find(GuestKinds.IMAGE, name).id();
             steps.run(context, "complete", new CompleteImage(id));
             complete = true;
@@ -84,6 +80,16 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
             if (!complete && !context.isSuspended()) {
                 discard(context, "nothing", name);
             }
+        }
+    }
+
+    /** Stores the file that a worker sends next. */
+    void receive(JobRequest worker, ImageBlob file) throws InterruptedException, IOException {
+        for (long arrived = 0; arrived < file.bytes(); ) {
+            ByteBuffer piece = MessageBytes.of(worker.next().getOutput());
+            int length = piece.remaining();
+            long _ = images.append(file.digest(), file.bytes(), arrived, piece);
+            arrived += length;
         }
     }
 

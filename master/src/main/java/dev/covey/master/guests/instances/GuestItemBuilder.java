@@ -28,6 +28,7 @@ import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.MachineItem;
@@ -299,6 +300,9 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         if (!spec.image().isEmpty()) {
             ImageSpec image = resources.require(GuestKinds.IMAGE, spec.image()).spec();
             item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()));
+            image.layers()
+                    .forEach(layer -> item.addLayers(
+                            Content.newBuilder().setDigest(layer.digest()).setLength(layer.bytes())));
         }
         String sealedFor = spec.owner()
                 .map(owner -> new Key(CoreKinds.CLUSTER, owner.cluster()))

@@ -3,7 +3,9 @@ package dev.covey.model.guests.storage;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceSpec;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An image from which instances are created. Its content is stored on the masters' disks, not in the database.
@@ -13,9 +15,16 @@ import java.util.Optional;
  * @param layout the file format
  * @param complete whether the upload is complete
  * @param snapshotOf the name of the instance whose disk it was made from; absent for other images
+ * @param pulled present for an image from a registry
  */
 @OmitsAbsentFields
-public record ImageSpec(String digest, long bytes, Layout layout, boolean complete, Optional<String> snapshotOf)
+public record ImageSpec(
+        String digest,
+        long bytes,
+        Layout layout,
+        boolean complete,
+        Optional<String> snapshotOf,
+        Optional<PulledImage> pulled)
         implements ResourceSpec {
 
     /** Maximum image size: 64 GiB. */
@@ -25,6 +34,8 @@ public record ImageSpec(String digest, long bytes, Layout layout, boolean comple
     public enum Layout {
         /** A tar of the kind that {@code docker save} and {@code podman save} write. */
         ARCHIVE,
+        /** The configuration of a pulled image. Its layers are separate files, which images share. */
+        LAYERS,
         /** A tar of a root file system. */
         ROOT,
         /** The disk of a virtual machine, in QEMU's format. */
@@ -48,6 +59,13 @@ public record ImageSpec(String digest, long bytes, Layout layout, boolean comple
     public ImageSpec {
         FieldChecks.that(digest.matches("[0-9a-f]{64}"), "digest", "64 hexadecimal digits", digest);
         FieldChecks.range("bytes", bytes, 1, MAX_BYTES);
+        FieldChecks.require(
+                pulled.isPresent() == (layout == Layout.LAYERS), "layout", "can be layers only for a pulled image.");
+    }
+
+    /** Creates an image that is one file. */
+    public ImageSpec(String digest, long bytes, Layout layout, boolean complete, Optional<String> snapshotOf) {
+        this(digest, bytes, layout, complete, snapshotOf, Optional.empty());
     }
 
     /** Creates an image that is no snapshot. */
@@ -57,6 +75,22 @@ public record ImageSpec(String digest, long bytes, Layout layout, boolean comple
 
     /** Returns a copy marked as completely uploaded. */
     public ImageSpec asUploaded() {
-        return new ImageSpec(digest, bytes, layout, true, snapshotOf);
+        return new ImageSpec(digest, bytes, layout, true, snapshotOf, pulled);
+    }
+
+    /** Returns a copy with another record of its pull. */
+    public ImageSpec with(PulledImage other) {
+        return new ImageSpec(digest, bytes, layout, complete, snapshotOf, Optional.of(other));
+    }
+
+    /** Returns its layers, lowest first; none unless it was pulled. */
+    public List<ImageBlob> layers() {
+        return pulled.map(PulledImage::layers).orElse(List.of());
+    }
+
+    /** Returns the files that it consists of: its content, and then its layers. */
+    public List<ImageBlob> blobs() {
+        return Stream.concat(Stream.of(new ImageBlob(digest, bytes)), layers().stream())
+                .toList();
     }
 }
