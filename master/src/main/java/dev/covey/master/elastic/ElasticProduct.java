@@ -19,6 +19,7 @@ import dev.covey.master.elastic.balancers.ElasticServiceNames;
 import dev.covey.master.elastic.balancers.LoadBalancerAssignments;
 import dev.covey.master.elastic.balancers.LoadBalancerKind;
 import dev.covey.master.elastic.balancers.MemberPortAssigner;
+import dev.covey.master.elastic.clusters.DeployJob;
 import dev.covey.master.elastic.clusters.ElasticClusterApi;
 import dev.covey.master.elastic.clusters.ElasticClusterHandler;
 import dev.covey.master.elastic.clusters.ElasticMetricsEndpoint;
@@ -26,6 +27,7 @@ import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.clusters.SecretRollouts;
 import dev.covey.master.elastic.control.ElasticController;
 import dev.covey.master.elastic.control.ElasticMetrics;
+import dev.covey.master.elastic.control.ImagePruner;
 import dev.covey.master.elastic.control.MeasuredLoads;
 import dev.covey.master.elastic.domains.DomainCertificateOrders;
 import dev.covey.master.elastic.domains.DomainEndpoints;
@@ -42,6 +44,8 @@ import dev.covey.master.elastic.workers.ElasticWorkerController;
 import dev.covey.master.elastic.workers.ElasticWorkerJoinJob;
 import dev.covey.master.elastic.workers.ElasticWorkerLeaveJob;
 import dev.covey.master.elastic.workers.StartElasticWorker;
+import dev.covey.master.guests.images.ImagePullJob;
+import dev.covey.master.guests.images.ImageReceiver;
 import dev.covey.master.guests.secrets.SecretConsumer;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.StoreSealer;
@@ -90,6 +94,7 @@ public record ElasticProduct() implements Product {
                         new MeasuredLoads(context.metrics(), connections, serverCpu),
                         new ElasticMetrics(context.metrics())),
                 new ElasticWorkerController(),
+                new ImagePruner(),
                 new StackController(),
                 new OperationScheduler(new DomainCertificateOrders()));
         var stacks = new StackEffectHandler(
@@ -112,8 +117,11 @@ public record ElasticProduct() implements Product {
         JoinCommandFormatter join = jobs.joinCommand();
         StartElasticWorker.Writer line =
                 (resources, id, string, secret) -> join.line(resources, join.text(resources, id, string, secret));
+        var rollout = new RolloutJob(jobs.broker(), jobs.clock(), TaskRunner::pause);
+        var pull = new ImagePullJob(new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images()), jobs.seals()::open);
         return List.of(
-                new RolloutJob(jobs.broker(), jobs.clock(), TaskRunner::pause),
+                rollout,
+                new DeployJob(pull, rollout, jobs.steps(), jobs.seals()),
                 new AcmeOrderJob(DomainSpec.OPERATION, DomainOrderTarget::of, jobs.steps(), jobs.seals(), jobs.clock()),
                 new ServerSnapshotJob(jobs.clock(), jobs.seals()::open, TaskRunner::pause),
                 new ElasticWorkerJoinJob(

@@ -2,6 +2,7 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.watch.WatchedChange;
+import dev.covey.master.elastic.control.ClusterVersion;
 import dev.covey.master.elastic.domains.DomainOrderHistory;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ObservedBalancer;
@@ -61,6 +62,7 @@ record ElasticWatchRule() implements WatchRule {
         Resources resources = change.resources();
         return change.idBelow(ElasticState.PREFIX)
                 .or(() -> change.idBelow(ObservedStack.PREFIX))
+                .or(() -> change.idBelow(ClusterVersion.PREFIX).map(id -> id.split("/", 2)[0]))
                 .or(() -> change.specs(ElasticKinds.DOMAIN)
                         .map(DomainSpec::cluster)
                         .findFirst())

@@ -4,6 +4,7 @@ import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.ResourceLookup;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Setting;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param member the instance template. It has no ports, which are allocated per instance, and its environment is sealed
  *     for the cluster's row
- * @param version the template version, from 1; incremented whenever {@code member} changes
+ * @param version the template version, from 1; incremented whenever {@code member} or the instances' port changes
  * @param scale the scaling policy
  * @param listener the load balancer's listener
  * @param rollout how instances are updated to this version of the template
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
  * @param lifecycle the instances' deadlines and the release command
  * @param savedRollout the cluster's own roll-out settings, while {@code rollout} holds those of a single roll-out
  * @param rebalance whether healthy instances are replaced to restore an even spread
+ * @param rollbackTo the earlier version that this one repeats, if a user has rolled back. No release command runs then
  */
 @Copyable
 public record ElasticSpec(
@@ -49,7 +51,8 @@ public record ElasticSpec(
         Optional<Vpn> vpn,
         LifecyclePolicy lifecycle,
         Optional<RolloutPolicy> savedRollout,
-        boolean rebalance)
+        boolean rebalance,
+        Optional<Integer> rollbackTo)
         implements ElasticSpecBuilder.With {
 
     /**
@@ -69,8 +72,9 @@ public record ElasticSpec(
      *
      * @param image id, or what the cloud calls it
      * @param port on its worker; empty for a free one. In a cloud it is 22
+     * @param identity what it keeps when it moves to another worker; absent in a cloud
      */
-    public record Bastion(String image, OptionalInt port) {
+    public record Bastion(String image, OptionalInt port, Optional<BastionIdentity> identity) {
 
         /** The SSH port inside the bastion. */
         public static final int SSH = 22;
@@ -79,6 +83,14 @@ public record ElasticSpec(
             port.ifPresent(number -> FieldChecks.port("bastionPort", number));
         }
     }
+
+    /**
+     * How SSH clients know a bastion.
+     *
+     * @param port the one that was asked for, or else the free one that it got
+     * @param hostKey a private key in PEM, sealed for the cluster's row
+     */
+    public record BastionIdentity(int port, SealedSecret hostKey) {}
 
     /** The pattern of one DNS label. */
     public static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
@@ -104,7 +116,8 @@ public record ElasticSpec(
                 Optional.empty(),
                 LifecyclePolicy.DEFAULT,
                 Optional.empty(),
-                true);
+                true,
+                Optional.empty());
     }
 
     public ElasticSpec {
@@ -151,7 +164,7 @@ public record ElasticSpec(
         Stream<Claim> address = CidrBlock.tryParse(listener.floatingAddress()).stream()
                 .map(floating -> owner.addresses("", floating, ClaimUse.FLOATING_ADDRESS));
         Stream<Claim> ssh = bastion.stream()
-                .flatMap(each -> each.port().stream().boxed())
+                .flatMap(each -> each.identity().map(BastionIdentity::port).stream())
                 .map(port -> owner.part("the bastion of").port("", port, ClaimUse.INSTANCE));
         return Stream.of(
                         LoadBalancerSpec.wantedClaims(
@@ -181,6 +194,7 @@ public record ElasticSpec(
                 .version(number)
                 .rollout(rollout.withCanary(0))
                 .bastion(kept)
+                .rollbackTo(Optional.empty())
                 .build();
     }
 

@@ -4,6 +4,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
+import java.util.Optional;
 
 /**
  * The CPU, memory and disk size of an instance. Immutable, because scheduling decisions depend on it.
@@ -40,6 +41,9 @@ public record FlavorSpec(
         long diskBytes)
         implements ResourceSpec {
 
+    /** The size of a container for which none is given. */
+    public static final FlavorSpec CONTAINER_DEFAULT = new FlavorSpec(1000, 512L << 20, 0);
+
     private static final int MIN_CPU_MILLIS = 10;
     private static final int MAX_CPU_MILLIS = 1_024_000;
     private static final long MIN_MEMORY_BYTES = 6L << 20;
@@ -49,5 +53,10 @@ public record FlavorSpec(
         FieldChecks.range("cpuMillis", cpuMillis, MIN_CPU_MILLIS, MAX_CPU_MILLIS);
         FieldChecks.range("memoryBytes", memoryBytes, MIN_MEMORY_BYTES, MAX_BYTES);
         FieldChecks.range("diskBytes", diskBytes, 0, MAX_BYTES);
+    }
+
+    /** Returns a copy with the values that are present. */
+    public FlavorSpec overridden(Optional<Integer> cpu, Optional<Long> memory, Optional<Long> disk) {
+        return new FlavorSpec(cpu.orElse(cpuMillis), memory.orElse(memoryBytes), disk.orElse(diskBytes));
     }
 }

@@ -51,4 +51,12 @@ public record InstanceExit(Instant at, ExitReason reason, Optional<Integer> code
     public boolean isCausedByWorker() {
         return reason == ExitReason.LEASE_EXPIRED || reason == ExitReason.WORKER_CRASH;
     }
+
+    /** Returns whether the run has ended because of what the instance itself did, even with the exit code 0. */
+    public boolean isCausedByInstance() {
+        return switch (reason) {
+            case EXITED, SIGNAL, OUT_OF_MEMORY, DISK_QUOTA, POWERED_OFF, GUEST_PANIC -> true;
+            case QEMU_FAILED, LEASE_EXPIRED, WORKER_SHUTDOWN, WORKER_CRASH, SECRET_CHANGED, NETWORK_UNDONE -> false;
+        };
+    }
 }

@@ -48,7 +48,7 @@ final class SpecVariantsTest {
 
     @Test
     void anAbsentPortIsStoredAsNull() {
-        ElasticSpec.Bastion bastion = new ElasticSpec.Bastion("image", OptionalInt.empty());
+        ElasticSpec.Bastion bastion = new ElasticSpec.Bastion("image", OptionalInt.empty(), Optional.empty());
         assertThat(Json.tree(bastion).path("port").isNull()).isTrue();
         assertThat(Json.read(Json.bytes(bastion), ElasticSpec.Bastion.class)).isEqualTo(bastion);
     }

@@ -2,6 +2,7 @@ package dev.covey.simulation.console;
 
 import dev.covey.master.cluster.compromise.CompromisedNodeJob;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
+import dev.covey.master.elastic.clusters.DeployJob;
 import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.guests.archives.InstanceCopyJob;
@@ -90,14 +91,17 @@ final class ServedGuests implements AutoCloseable {
                 broker,
                 commands,
                 new BlobStore(Path.of("target", "images", IdGenerator.secure().id())));
+        var pull = new ImagePullJob(images, ScriptCommandParser.SEALS::open);
+        var rollout = new RolloutJob(broker, clock, pause);
         List<OperationJob> jobs = new ArrayList<>(List.of(
                 new SnapshotJob(images, pause),
-                new ImagePullJob(images, ScriptCommandParser.SEALS::open),
+                pull,
                 new ImageDownloadJob(commands, images.images(), passwords, clock),
                 new PoolJob(broker, commands),
                 new CompromisedNodeJob(commands, AllProducts.DEFAULT.workloads(new ClusterMetrics())),
                 new MigrationJob(broker, commands, clock, pause),
-                new RolloutJob(broker, clock, pause),
+                rollout,
+                new DeployJob(pull, rollout, commands, ScriptCommandParser.SEALS),
                 new FailingOrder()));
         Stream.of(VolumeAction.values()).forEach(action -> jobs.add(new VolumeJob(action, broker, commands)));
         jobs.addAll(InstanceCopyJob.all(images, ScriptCommandParser.SEALS, tasks));

@@ -99,15 +99,30 @@ final class ElasticTest {
 
     @Test
     @Order(3)
-    void itsNetworkIsReachedThroughTheBastion() {
+    void itsNetworkIsReachedThroughTheBastionWhichKeepsItsIdentity() {
+        jump("accept-new");
+        int port = web().at("/bastion/port").asInt();
+        String first =
+                TestMachines.asked(master, "instances/web-bastion").path("id").asString();
+        machines.covey(master, "instance delete web-bastion --yes");
+        until(
+                "its container is gone",
+                () -> Stream.of(one, two)
+                        .noneMatch(worker -> worker.run("podman ps -a").contains(first)));
+        jump("yes");
+        assertThat(web().at("/bastion/port").asInt()).isEqualTo(port);
+    }
+
+    private void jump(String hostKeyChecking) {
         until("the bastion runs", () -> web().at("/bastion/state").asString("").equals("Running"));
         until(
                 "somebody has got in",
                 () -> master.tried(
                                 SHORT,
-                                "printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | ssh -i /root/key -p %s -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -W %s:80 root@%s"
+                                "printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | ssh -i /root/key -p %s -o StrictHostKeyChecking=%s -o HostKeyAlias=web -o UserKnownHostsFile=/root/known -W %s:80 root@%s"
                                         .formatted(
                                                 web().at("/bastion/port").asInt(),
+                                                hostKeyChecking,
                                                 web().at("/instances/0/address").asString(),
                                                 web().at("/bastion/address").asString()))
                         .contains("first"));
@@ -120,6 +135,12 @@ final class ElasticTest {
         String ask = "curl -s -m 2 http://%s:%s/version".formatted(one.address(), port);
         assertThat(two.run(ask)).contains("first");
         assertThat(master.exitOf(SHORT, ask)).as("a stranger").isNotZero();
+        for (LabHost balancer : List.of(one, two)) {
+            String site = "curl -s -m 2 http://%s:8000/version".formatted(balancer.address());
+            until(
+                    "a member reaches its own site",
+                    () -> two.tried(SHORT, inside(two) + site).contains("first"));
+        }
         machines.covey(master, "cluster update --guest-allow-network " + one.address());
         until("guests may reach that worker", () -> two.run("nft list ruleset").contains(one.address() + " goto pass"));
         assertThat(two.exitOf(SHORT, inside(two) + ask))

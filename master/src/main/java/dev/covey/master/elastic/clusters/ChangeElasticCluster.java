@@ -1,7 +1,9 @@
 package dev.covey.master.elastic.clusters;
 
 import dev.covey.master.elastic.balancers.FloatingAddresses;
+import dev.covey.master.elastic.control.ClusterVersion;
 import dev.covey.master.elastic.control.RollbackNotice;
+import dev.covey.master.elastic.control.VersionHistory;
 import dev.covey.master.elastic.domains.SiteRules;
 import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.elastic.settings.RolloutOverride;
@@ -63,6 +65,11 @@ public record ChangeElasticCluster(
 
     @Override
     public CommandPlan plan(CommandContext context) {
+        return plan(context, Optional.empty());
+    }
+
+    /** Plans the update. If it makes a new version, that is marked as a repetition of the given one. */
+    CommandPlan plan(CommandContext context, Optional<Integer> rollbackTo) {
         Resource<ClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         ElasticSpec was = ElasticSpec.of(old.spec()).orElseThrow();
@@ -82,12 +89,9 @@ public record ChangeElasticCluster(
         // A roll-back lowers the version, and the numbers up to the refused one are used up.
         int refused = state.map(ElasticState::refused).orElse(0);
         boolean once = fields.hasNonNull(RolloutOverride.FIELD);
-        // The release command runs once for each version, so another attempt needs another version.
-        boolean retried = state.flatMap(s -> s.failedRelease(was.version())).isPresent()
-                && (once || !asked.lifecycle().equals(was.lifecycle()));
-        ElasticSpec numbered = asked.version() == was.version() && !retried
+        ElasticSpec numbered = asked.version() == was.version() && !isRetry(was, asked, state, context)
                 ? asked
-                : asked.withVersion(Math.max(was.version(), refused) + 1);
+                : asked.withVersion(Math.max(was.version(), refused) + 1).withRollbackTo(rollbackTo);
         boolean unfinished = RolloutOverride.isUnfinished(
                 context.resources(), cluster, numbered, state.orElseGet(() -> ElasticState.first(0)));
         if (once && !unfinished && refused > was.version() && fields.size() == 1) {
@@ -105,11 +109,15 @@ public record ChangeElasticCluster(
                         || changesPace(was, spec, state));
         boolean renewed = unfinished && (replaced || once || spec.version() != was.version());
         TransactionBuilder builder = renewed
-                ? CreateElasticCluster.rolloutOperation(operation, next.name(), cluster, spec)
-                        .plan(context)
-                        .builder()
+                ? CreateElasticCluster.track(
+                        operation,
+                        next.name(),
+                        new CreateElasticCluster.Parameters(cluster, spec.version(), once),
+                        context)
                 : context.newTransaction();
-        if (!spec.equals(was) || !next.equals(old.meta())) {
+        // The settings of a finished roll-out have no effect, so dropping them is no change.
+        ElasticSpec effective = unfinished ? was : was.overridingRollout(Optional.empty());
+        if (!spec.equals(effective) || !next.equals(old.meta())) {
             builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
                     .update(old, next.next(), new ElasticClusterSpec(spec));
         }
@@ -117,6 +125,19 @@ public record ChangeElasticCluster(
                 builder,
                 renewed ? new Key(CoreKinds.OPERATION, operation) : old.key(),
                 "name %s, version %d".formatted(next.name(), spec.version()));
+    }
+
+    /** A version runs its release command once and fails once, so another attempt needs another version. */
+    private boolean isRetry(ElasticSpec was, ElasticSpec asked, Optional<ElasticState> state, CommandContext context) {
+        boolean requested = fields.hasNonNull(RolloutOverride.FIELD);
+        if (state.flatMap(each -> each.failedRelease(was.version())).isPresent()) {
+            return requested || !asked.lifecycle().equals(was.lifecycle());
+        }
+        return requested
+                && new VersionHistory(context.resources().view(), cluster)
+                        .find(was.version())
+                        .flatMap(ClusterVersion::failure)
+                        .isPresent();
     }
 
     /** Refuses a roll-out without changes after a roll-back, so that a deploy script does not report success. */

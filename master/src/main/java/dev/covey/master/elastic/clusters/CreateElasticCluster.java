@@ -33,8 +33,13 @@ public record CreateElasticCluster(
     /** The type of the operation. */
     public static final String TYPE = "cluster-rollout";
 
-    /** The cluster's id, and the version to wait for. */
-    record Parameters(String cluster, int version) {}
+    /**
+     * What the operation waits for.
+     *
+     * @param cluster its id
+     * @param requested whether a user has asked for this version to serve, so that a newer change is a failure
+     */
+    record Parameters(String cluster, int version, boolean requested) {}
 
     @Override
     public Kind kind() {
@@ -64,16 +69,22 @@ public record CreateElasticCluster(
         new SiteRules(context.resources()).check(cluster, spec, false);
         new FloatingAddresses(context.resources())
                 .requireOwnRouterId(cluster, spec.listener().floatingAddress());
-        TransactionBuilder builder =
-                rolloutOperation(operation, name, cluster, spec).plan(context).builder();
+        TransactionBuilder builder = track(operation, name, new Parameters(cluster, spec.version(), false), context);
         builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
                 .create(labels.of(ResourceMeta.first(cluster, name, context.now())), new ElasticClusterSpec(spec));
         return CommandPlan.of(builder, new Key(CoreKinds.OPERATION, operation), "name " + name);
     }
 
-    /** Returns the command that starts the rollout operation. */
-    static StartOperation rolloutOperation(String operation, String name, String cluster, ElasticSpec spec) {
-        return new StartOperation(operation, TYPE, name, new Parameters(cluster, spec.version()));
+    /**
+     * Returns a transaction that starts the operation for a roll-out. A {@link DeployJob}'s operation goes on instead.
+     */
+    static TransactionBuilder track(String operation, String name, Parameters rollout, CommandContext context) {
+        var start = new StartOperation(operation, TYPE, name, rollout);
+        return context.resources()
+                .get(CoreKinds.OPERATION, operation)
+                .map(deploy ->
+                        context.newTransaction().update(deploy, deploy.spec().withParameters(start.parameters())))
+                .orElseGet(() -> start.plan(context).builder());
     }
 
     /** Omits the fields, which may hold secret values. */

@@ -61,7 +61,7 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
                 FleetEndpoints.ONE,
                 _ -> EndpointDoc.takes(
                                 TAG,
-                                "Updates an elastic cluster, or the name and labels of a linked one. Returns 202 and an operation if the change starts a rollout.",
+                                "Updates an elastic cluster, or the name and labels of a linked one. Returns 202 and an operation if the change starts a rollout or a pull.",
                                 UpdateClusterRequest.class,
                                 ClusterView.class)
                         .conditional()
@@ -86,11 +86,24 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
                         EndpointDoc.Payload.of(ElasticClusterHandler.SimulateScalingRequest.class),
                         200,
                         EndpointDoc.Payload.of(ElasticClusterHandler.SimulationView.class)),
-                call -> handler.simulate(
-                        call,
-                        elastic(call)
-                                .orElseThrow(() -> CommandPreconditions.conflict(
-                                        "not_elastic", "This cluster is not elastic.")))));
+                call -> handler.simulate(call, requireElastic(call))));
+        api.add(ApiEndpoint.writes(
+                RequestMethod.POST,
+                FleetEndpoints.ONE + ":rollback",
+                AccessLevel.OPERATOR,
+                EndpointDoc.takes(
+                                TAG,
+                                "Rolls out an earlier version of an elastic cluster again. Returns 202 and an operation unless nothing changes.",
+                                ElasticClusterHandler.RollbackRequest.class,
+                                ClusterView.class)
+                        .conditional()
+                        .orOperation(),
+                call -> handler.rollBack(call, requireElastic(call).id())));
+    }
+
+    private Resource<ClusterSpec, ClusterStatus> requireElastic(ApiCall call) {
+        return elastic(call)
+                .orElseThrow(() -> CommandPreconditions.conflict("not_elastic", "This cluster is not elastic."));
     }
 
     private Optional<Resource<ClusterSpec, ClusterStatus>> elastic(ApiCall call) {

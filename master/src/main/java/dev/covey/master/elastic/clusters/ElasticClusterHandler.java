@@ -9,8 +9,8 @@ import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.PlanView;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandResult;
-import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
@@ -30,6 +30,7 @@ import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
@@ -38,6 +39,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,9 +48,6 @@ public final class ElasticClusterHandler {
 
     private static final String WORKERS = "workers";
     private static final String OPENSTACK = "openstack";
-
-    /** Request fields that are handled separately from the cluster's settings. */
-    private static final List<String> SEPARATE_FIELDS = List.of("name", "labels", "provider");
 
     /** Fields that name a resource that must exist in the cloud. */
     private static final List<String> CLOUD_RESOURCE_FIELDS = List.of("image", "flavor", "keypair", "backendNetwork");
@@ -84,14 +83,28 @@ public final class ElasticClusterHandler {
         String name = body.name().orElseThrow();
         FieldChecks.name("name", name);
         requireAdminForVpn(call, Optional.empty());
-        ObjectNode form = form(json);
-        cloud(body, json.path("cloud").asString("")).ifPresent(cloud -> {
-            form.put("cloud", cloud.id());
-            check(cloud, form);
+        ObjectNode form = ClusterWrite.form(json);
+        ObjectNode complete = json.deepCopy();
+        Optional<Resource<CloudSpec, NoStatus>> cloud =
+                cloud(body, json.path("cloud").asString(""));
+        cloud.ifPresent(found -> {
+            complete.put("cloud", found.id());
+            check(found, form);
         });
-        var labels = new LabelPatch(body.labels());
-        var create = new CreateElasticCluster(ids.id(), ids.id(), name, labels, form, seals);
-        return executor.accept(call, kinds.requiringTargets(create));
+        var write = new ClusterWrite(ids.id(), ids.id(), true, OptionalLong.empty(), complete);
+        return executor.accept(call, command(call, write, cloud.isPresent()));
+    }
+
+    private Command command(ApiCall call, ClusterWrite write, boolean inCloud) {
+        FieldChecks.require(
+                write.identity().login().orElse("").isEmpty() || (!inCloud && ImageReference.isMeantBy(write.image())),
+                "login",
+                "needs an image that is a reference to a registry, such as registry.example.org/shop:8.");
+        return !inCloud
+                        && StartDeploy.isNeededFor(
+                                write.image(), executor.reader().local())
+                ? new StartDeploy(write, call.isDryRun(), seals)
+                : kinds.requiringTargets(write.command(seals));
     }
 
     /** The instances of a cluster that serves a VPN route are nodes, so whoever shapes them is root on a node. */
@@ -137,7 +150,7 @@ public final class ElasticClusterHandler {
     public ApiResponse change(ApiCall call, String cluster) {
         ObjectNode json = call.request().json();
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
-        ObjectNode form = form(json, RolloutOverride.FIELD);
+        ObjectNode form = ClusterWrite.form(json, RolloutOverride.FIELD);
         Resources resources = executor.reader().local();
         Optional<ElasticSpec> before =
                 ElasticSpec.of(resources.require(CoreKinds.CLUSTER, cluster).spec());
@@ -151,19 +164,23 @@ public final class ElasticClusterHandler {
                 .filter(_ -> CLOUD_RESOURCE_FIELDS.stream().anyMatch(form::has))
                 .map(elastic -> elastic.member().setting().cloud())
                 .ifPresent(cloud -> check(resources.require(ElasticKinds.CLOUD, cloud), form));
-        var labels = LabelPatch.ofUpdate(json, body.labels());
-        var change = new ChangeElasticCluster(cluster, call.ifMatch(), ids.id(), body.name(), form, labels, seals);
-        CommandResult result = executor.execute(call, kinds.requiringTargets(change));
+        var write = new ClusterWrite(cluster, ids.id(), false, call.ifMatch(), json);
+        return update(call, command(call, write, provider.equals(OPENSTACK)));
+    }
+
+    /** Rolls out an earlier version of the cluster with this id. */
+    public ApiResponse rollBack(ApiCall call, String cluster) {
+        Optional<Integer> version = call.body(RollbackRequest.class).version();
+        return update(
+                call,
+                kinds.requiringTargets(new RollBackElasticCluster(cluster, call.ifMatch(), ids.id(), version, seals)));
+    }
+
+    private ApiResponse update(ApiCall call, Command command) {
+        CommandResult result = executor.execute(call, command);
         boolean started =
                 result.subject().filter(s -> s.kind() == CoreKinds.OPERATION).isPresent();
         return executor.respond(started ? 202 : 200, call, result);
-    }
-
-    /** Returns a request's settings and the named other fields. Refuses a request with an unknown field. */
-    private static ObjectNode form(ObjectNode json, String... others) {
-        ObjectNode form = json.deepCopy().without(SEPARATE_FIELDS);
-        ElasticSettings.PATCHER.rejectUnknownFields(form, List.of(others));
-        return form;
     }
 
     public ApiResponse delete(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
@@ -185,7 +202,9 @@ public final class ElasticClusterHandler {
         FieldChecks.maxCount("load", load.size(), MAX_DEMANDS);
         long minutes = body.minutes().orElse(60);
         ScalingPolicy policy = ElasticSettings.of(ElasticSpec.of(cluster.spec()).orElseThrow())
-                .patched(form(json, "load", "minutes"), executor.reader().local())
+                .patched(
+                        ClusterWrite.form(json, "load", "minutes"),
+                        executor.reader().local())
                 .scale();
         var changes = new ScalingSimulation(policy)
                 .play(policy.minSize(), load, Duration.ofMinutes(minutes)).stream()
@@ -247,9 +266,21 @@ public final class ElasticClusterHandler {
      * @param name The cluster's name.
      * @param labels Labels to set; null removes one.
      * @param provider workers or openstack. Default: openstack if a cloud is named.
+     * @param login The secret with the user name and password for the image's registry; empty for anonymous access.
+     *     Default: the login of the present image, if that is from the same registry.
      */
     public record ElasticIdentityRequest(
-            Optional<String> name, Map<String, Optional<String>> labels, Optional<String> provider) {}
+            Optional<String> name,
+            Map<String, Optional<String>> labels,
+            Optional<String> provider,
+            Optional<String> login) {}
+
+    /**
+     * The request to roll back.
+     *
+     * @param version A kept version. Default: the last healthy one before the current version.
+     */
+    record RollbackRequest(Optional<Integer> version) {}
 
     /**
      * The simulated load in a request.

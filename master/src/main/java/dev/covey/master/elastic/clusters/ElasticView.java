@@ -5,6 +5,7 @@ import dev.covey.master.elastic.balancers.ElasticNames;
 import dev.covey.master.elastic.balancers.FailedChecks;
 import dev.covey.master.elastic.balancers.FloatingAddresses;
 import dev.covey.master.elastic.balancers.LoadBalancerView;
+import dev.covey.master.elastic.control.VersionHistory;
 import dev.covey.master.elastic.domains.DomainView;
 import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.elastic.settings.RolloutOverride;
@@ -24,9 +25,11 @@ import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.LifecyclePolicy;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.PulledImage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +39,10 @@ import java.util.function.Predicate;
 /**
  * The settings and state of an elastic cluster as the API returns them.
  *
+ * @param login The secret that its image was pulled with, if the cluster names a registry; otherwise empty.
+ * @param cpuMillis The processor limit of each instance, unless it has a flavor. The same holds for memory and disk.
+ * @param version The version that new instances get.
+ * @param versions The kept versions, newest first.
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
  * @param rollout The settings of a roll-out that has none of its own.
  * @param rolloutOverride The settings of the unfinished roll-out, if it has its own.
@@ -53,6 +60,12 @@ public record ElasticView(
         String cloud,
         String cloudName,
         @FlattenedFields LaunchFields launch,
+        String login,
+        Optional<Integer> cpuMillis,
+        Optional<Long> memoryBytes,
+        Optional<Long> diskBytes,
+        int version,
+        List<VersionView> versions,
         int shutdownSeconds,
         @FlattenedFields ScalingPolicy scale,
         @FlattenedFields ElasticSpec.ListenerSpec listener,
@@ -138,11 +151,27 @@ public record ElasticView(
         ElasticSettings settings = ElasticSettings.of(spec);
         String cloud = spec.member().setting().cloud();
         ObservedStack stack = ObservedStack.of(context.resources().view(), id).orElse(ObservedStack.NONE);
+        Optional<FlavorSpec> size =
+                spec.member().onWorker().flatMap(member -> member.options().size());
         return new ElasticView(
                 spec.runsInCloud() ? Provider.OPENSTACK : Provider.WORKERS,
                 cloud,
                 context.name(ElasticKinds.CLOUD, cloud),
                 LaunchFields.of(spec.member(), context),
+                context.resources()
+                        .get(GuestKinds.IMAGE, spec.member().image())
+                        .flatMap(image -> image.spec().pulled())
+                        .filter(PulledImage::automatic)
+                        .map(pulled -> context.name(GuestKinds.SECRET, pulled.login()))
+                        .orElse(""),
+                size.map(FlavorSpec::cpuMillis),
+                size.map(FlavorSpec::memoryBytes),
+                size.map(FlavorSpec::diskBytes),
+                spec.version(),
+                new VersionHistory(context.resources().view(), id)
+                        .list().stream()
+                                .map(each -> VersionView.of(each, spec, context.resources()))
+                                .toList(),
                 settings.template().shutdownSeconds(),
                 settings.scale(),
                 settings.listener(),

@@ -1,8 +1,10 @@
 package dev.covey.master.elastic.clusters;
 
 import dev.covey.master.elastic.balancers.BalancerDrainer;
+import dev.covey.master.elastic.control.ClusterVersion;
 import dev.covey.master.elastic.control.ElasticStatusBuilder;
 import dev.covey.master.elastic.control.ReleasePlanner;
+import dev.covey.master.elastic.control.VersionHistory;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Presence;
 import dev.covey.master.guests.groups.ReleaseRun;
@@ -63,7 +65,11 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        var asked = context.parameters(CreateElasticCluster.Parameters.class);
+        return follow(context, context.parameters(CreateElasticCluster.Parameters.class));
+    }
+
+    /** Goes through this job's stage, and returns its result. Blocks. */
+    String follow(JobContext context, CreateElasticCluster.Parameters asked) throws InterruptedException {
         String id = asked.cluster();
         int version = asked.version();
         context.stage(WAIT);
@@ -81,7 +87,15 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
             ElasticSpec spec = ElasticSpec.of(cluster.spec()).orElseThrow();
             timeout = timeout(spec);
             released = released || logRelease(context, state.flatMap(ElasticState::release), version);
-            Optional<String> end = state.flatMap(s -> end(spec, version, s));
+            Optional<ClusterVersion.Failure> failure =
+                    new VersionHistory(resources.view(), id).find(version).flatMap(ClusterVersion::failure);
+            if (failure.isPresent()) {
+                throw explain(
+                        context,
+                        failure.get(),
+                        state.flatMap(s -> s.failedRelease(version)).isPresent());
+            }
+            Optional<String> end = state.flatMap(s -> end(spec, asked, s));
             if (end.isEmpty()) {
                 end = state.flatMap(s -> canaryResult(resources, id, spec, s));
             }
@@ -139,7 +153,9 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
         Optional<ReleaseRun> ended =
                 latest.filter(run -> run.version() == version && run.state() != ReleaseRun.ReleaseState.RUNNING);
         if (ended.isPresent()) {
-            new ReleaseOutput(broker).lastLines(ended.get()).forEach(context::log);
+            new LogTail(broker)
+                    .lastLines(ended.get().node(), ended.get().instance())
+                    .forEach(context::log);
             if (ended.get().state() == ReleaseRun.ReleaseState.SUCCEEDED) {
                 context.log(ended.get().message());
             }
@@ -147,18 +163,23 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
         return ended.isPresent();
     }
 
-    private static Optional<String> end(ElasticSpec spec, int version, ElasticState state) {
-        if (state.refused() == version) {
-            throw failed(
-                    "rollout_given_up",
-                    state.refusal().map(ElasticState.Refusal::message).orElse("The new instances did not answer."));
+    /** Logs the end of the failed instance's output. That of a release command is in the log already. */
+    private ProblemException explain(JobContext context, ClusterVersion.Failure failure, boolean ofRelease)
+            throws InterruptedException {
+        if (!ofRelease) {
+            new LogTail(broker).lastLines(failure.node(), failure.instance()).forEach(context::log);
         }
-        if (spec.version() != version) {
-            return Optional.of("A newer change superseded this update.");
-        }
-        Optional<ReleaseRun> release = state.failedRelease(version);
-        if (release.isPresent() && state.proven().isEmpty()) {
-            throw failed("release_failed", release.get().message() + " To run it again, use 'covey cluster rollout'.");
+        return failed(ofRelease ? "release_failed" : "rollout_given_up", failure.message());
+    }
+
+    private static Optional<String> end(ElasticSpec spec, CreateElasticCluster.Parameters asked, ElasticState state) {
+        int version = asked.version();
+        if (spec.version() != version && !state.hasProven(version)) {
+            String superseded = "A newer change superseded this update.";
+            if (asked.requested()) {
+                throw failed("superseded", superseded);
+            }
+            return Optional.of(superseded);
         }
         if (state.hasProven(version)) {
             return Optional.of(ElasticStatusBuilder.instancesAre(state.healthy()) + " healthy");

@@ -14,6 +14,7 @@ import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ElasticSpec.Bastion;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.LaunchSettings;
@@ -35,14 +36,17 @@ record BastionPlanner(
 
     private static final int MAX_BASE = DisplayNames.MAX_LENGTH - "-bastion".length();
 
-    /** Works with any image that has sshd: creates its run directory and host keys first. */
-    private static final List<String> COMMAND =
-            List.of("/bin/sh", "-c", "mkdir -p /run/sshd && ssh-keygen -A && exec /usr/sbin/sshd -D -e");
+    /** Works with any image that has sshd. The command removes the variable, so that no login inherits the key. */
+    private static final List<String> COMMAND = List.of("/bin/sh", "-c", """
+            mkdir -p /run/sshd && (umask 077 && echo "$HOST_KEY" >/run/host-key) || exit
+            unset HOST_KEY
+            exec /usr/sbin/sshd -D -e -h /run/host-key""");
 
     /** Deletes a bastion that is outdated or on a drained worker; the next pass makes another. */
     void reconcile(TransactionBuilder builder) {
         ElasticSpec spec = ElasticSpec.of(cluster.spec()).orElseThrow();
-        Optional<Bastion> wanted = spec.bastion().filter(_ -> !spec.runsInCloud());
+        Optional<Bastion> wanted =
+                spec.bastion().filter(bastion -> bastion.identity().isPresent());
         for (Resource<InstanceSpec, InstanceStatus> each : all.bastions()) {
             if (isOnDrainedWorker(each)
                     || wanted.filter(bastion -> is(each.spec(), bastion, spec)).isEmpty()) {
@@ -63,9 +67,8 @@ record BastionPlanner(
 
     private static boolean is(InstanceSpec instance, Bastion bastion, ElasticSpec spec) {
         LaunchSettings setting = spec.member().setting();
-        boolean reached = bastion.port().isEmpty()
-                || instance.ports().getFirst().outside() == bastion.port().getAsInt();
-        return reached
+        return instance.ports().getFirst().outside()
+                        == bastion.identity().orElseThrow().port()
                 && instance.image().equals(bastion.image())
                 && instance.setting().network().equals(setting.network())
                 && instance.setting().keypair().equals(setting.keypair());
@@ -74,24 +77,27 @@ record BastionPlanner(
     private void create(Bastion bastion, ElasticSpec spec, TransactionBuilder builder) {
         String id = situation.id(cluster.id() + " bastion");
         LaunchSettings setting = spec.member().setting();
-        int port = bastion.port().orElseGet(() -> new NodePortAllocator(resources).next(id));
+        ElasticSpec.BastionIdentity identity = bastion.identity().orElseThrow();
         InstanceSpec instance = new WorkerInstanceSpec(
                 bastion.image(),
                 spec.member().flavor(),
                 true,
                 COMMAND,
-                Map.of(),
+                Map.of("HOST_KEY", identity.hostKey()),
                 List.of(),
                 spec.member().onWorker().orElseThrow().placement(),
                 InstanceClass.REPLICA,
-                new LaunchSettings("", setting.network(), "", setting.keypair(), Optional.empty()));
+                Optional.empty(),
+                new LaunchSettings("", setting.network(), "", setting.keypair(), Optional.empty()),
+                InstanceOptions.DEFAULT.withSize(
+                        spec.member().onWorker().orElseThrow().options().size()));
         String base = DisplayNames.prefix(cluster.name(), MAX_BASE);
         builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE))
                 .create(
                         ResourceMeta.first(id, base + "-bastion", situation.time()),
                         instance.ownedBy(
                                 new InstanceSpec.BastionOwner(cluster.id()),
-                                new PublishedPort(port, Bastion.SSH),
+                                new PublishedPort(identity.port(), Bastion.SSH),
                                 IpAddressAllocator.of(resources, setting.network())
                                         .next(id)));
     }

@@ -43,7 +43,7 @@ import java.util.function.Predicate;
  */
 public final class ElasticController implements Controller {
 
-    private static final Duration RESYNC_INTERVAL = Duration.ofSeconds(5);
+    static final Duration RESYNC_INTERVAL = Duration.ofSeconds(5);
     private static final Duration SOON = Duration.ofMillis(1);
     private static final int MAX_AT_ONCE = 20;
 
@@ -89,6 +89,7 @@ public final class ElasticController implements Controller {
                 // Only to roll back a failed update.
                 ControllerOutput.rows(Key.specPrefix(CoreKinds.CLUSTER)),
                 ControllerOutput.rows(Key.specPrefix(ElasticKinds.LOAD_BALANCER)),
+                ControllerOutput.rows(ClusterVersion.PREFIX),
                 ControllerOutput.rows(ElasticState.PREFIX));
     }
 
@@ -135,9 +136,7 @@ public final class ElasticController implements Controller {
         }
         TransactionBuilder builder = context.newTransaction();
         new BastionPlanner(cluster.get(), all, resources, context).reconcile(builder);
-        return new ElasticReconciler(cluster.get(), all, resources, context, loads, history, builder)
-                .plan(MAX_AT_ONCE)
-                .withRequeueAfter(RESYNC_INTERVAL);
+        return new ElasticReconciler(cluster.get(), all, resources, context, loads, history, builder).plan(MAX_AT_ONCE);
     }
 
     private static ReconcilePlan serve(
@@ -173,6 +172,7 @@ public final class ElasticController implements Controller {
         context.untrackedView()
                 .get(ElasticState.row(key))
                 .ifPresent(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
+        new VersionHistory(context.untrackedView(), key).deleteAll(builder);
         return ReconcilePlan.of(builder, "the cluster is gone");
     }
 

@@ -6,6 +6,7 @@ import dev.covey.master.elastic.balancers.BackendItems;
 import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.elastic.control.ElasticController.OwnedResources;
+import dev.covey.master.elastic.settings.NodePortAllocator;
 import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Version;
@@ -59,6 +60,9 @@ final class ElasticReconciler {
     /** An instance that fails its checks for a shorter time is not worth a word in the status. */
     private static final Duration NOTICE_AFTER = Duration.ofSeconds(10);
 
+    /** Only time makes the first instances steady, and the creator of the cluster is waiting for that. */
+    private static final Duration FIRST_VERSION_INTERVAL = Duration.ofSeconds(1);
+
     private final Resource<ClusterSpec, ClusterStatus> cluster;
     private final ElasticSpec spec;
     private final ElasticState before;
@@ -68,6 +72,7 @@ final class ElasticReconciler {
     private final InstanceLoadSource loads;
     private final ElasticMetrics history;
     private final TransactionBuilder builder;
+    private final VersionHistory versions;
 
     ElasticReconciler(
             Resource<ClusterSpec, ClusterStatus> cluster,
@@ -90,6 +95,7 @@ final class ElasticReconciler {
         this.loads = loads;
         this.history = history;
         this.builder = builder;
+        this.versions = new VersionHistory(resources.view(), cluster.id());
     }
 
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
@@ -102,15 +108,20 @@ final class ElasticReconciler {
                     failed ? Severity.WARNING : Severity.NOTICE,
                     "cluster_release",
                     "'%s': %s".formatted(cluster.name(), run.get().message()));
-            return save(before.with(run.get()));
+            return save(before.with(run.get()), Optional.empty());
         }
         ObservedMembers observedMembers = new ObservedMembers(cluster.id(), resources, all, before, context.time());
         List<ElasticMember> members =
                 new InternalClients(all, before.drains(), loads).applyTo(observedMembers.members());
-        return hasFailed(members) ? rollBack() : converge(observedMembers, members, release.notice(), most);
+        Optional<ClusterVersion.Failure> failure =
+                new FailureDetector(spec, before, resources, context.time()).detect(members);
+        ElasticState after = failure.isPresent() && before.proven().isPresent()
+                ? rollBack(failure.get().message())
+                : converge(observedMembers, members, release.notice(), most);
+        return save(after, failure);
     }
 
-    private ReconcilePlan converge(
+    private ElasticState converge(
             ObservedMembers observedMembers, List<ElasticMember> observed, Optional<String> notice, int most) {
         MemberDrainer.Result drains = new MemberDrainer(spec, all.members(), observed, before.drains(), context.time())
                 .reconcile(resources, builder);
@@ -158,11 +169,11 @@ final class ElasticReconciler {
                         new SiteDirectory(resources).warning(cluster))
                 .flatMap(Optional::stream)
                 .toList();
-        ElasticState after = new ElasticState(
+        return new ElasticState(
                 sized.size(),
                 sized.decisions(),
                 last,
-                statusBuilder.isDone() && !blocked ? Optional.of(wanted) : before.proven(),
+                statusBuilder.isDone() && !blocked && isSteady(members) ? Optional.of(wanted) : before.proven(),
                 refused,
                 leaving,
                 seen(members, removed),
@@ -174,7 +185,12 @@ final class ElasticReconciler {
                 spread.state(),
                 drains.state(),
                 before.release());
-        return save(after);
+    }
+
+    private boolean isSteady(List<ElasticMember> members) {
+        return !spec.usesWorkerBalancers()
+                || members.stream()
+                        .anyMatch(member -> member.version() == spec.version() && member.isSteady(context.time()));
     }
 
     /** Adds what the cluster is waiting for: the release command, or the deadline of an instance. */
@@ -209,17 +225,25 @@ final class ElasticReconciler {
     }
 
     /** Makes the last proven version the wanted one. The next pass replaces the failed instances. */
-    private ReconcilePlan rollBack() {
+    private ElasticState rollBack(String message) {
         Version proven = before.proven().orElseThrow();
-        String message = before.failedRelease(spec.version())
-                .map(run -> RollbackNotice.message(resources, spec, proven.member(), run))
-                .orElseGet(() -> RollbackNotice.message(resources, spec, proven.member(), all.members()));
-        builder.update(cluster, new ElasticClusterSpec(spec.rolledBack(proven.number(), proven.member())));
+        ElasticSpec restored = spec.rolledBack(proven.number(), proven.member())
+                .withListener(spec.listener().withInstancePort(instancePort(proven)));
+        builder.update(cluster, new ElasticClusterSpec(restored));
         event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
-        return save(before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message)));
+        return before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message));
     }
 
-    private ReconcilePlan save(ElasticState after) {
+    /** Returns the port that a version's instances listen on. In a cloud, all versions have the same. */
+    private int instancePort(Version version) {
+        return versions.find(version.number())
+                .filter(_ -> spec.usesWorkerBalancers())
+                .map(ClusterVersion::instancePort)
+                .orElse(spec.listener().instancePort());
+    }
+
+    private ReconcilePlan save(ElasticState after, Optional<ClusterVersion.Failure> failure) {
+        versions.record(spec, after, failure, context.time(), builder);
         Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
         if (row.isEmpty() || !after.equals(before)) {
             builder.expect(
@@ -228,7 +252,11 @@ final class ElasticReconciler {
             builder.put(after.put(cluster.id()));
             emitEvents(after);
         }
-        return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.healthy(), after.size()));
+        return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.healthy(), after.size()))
+                .withRequeueAfter(
+                        after.proven().isEmpty() && after.healthy() > 0
+                                ? FIRST_VERSION_INTERVAL
+                                : ElasticController.RESYNC_INTERVAL);
     }
 
     private ElasticState.Decision size(List<ElasticMember> members) {
@@ -272,18 +300,6 @@ final class ElasticReconciler {
                         .map(balancer -> balancer.spec().node());
     }
 
-    /** Returns whether the current version must be rolled back. That needs an earlier version that was healthy. */
-    private boolean hasFailed(List<ElasticMember> members) {
-        if (before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
-            return false;
-        }
-        List<ElasticMember> fresh =
-                members.stream().filter(m -> m.version() == spec.version()).toList();
-        return before.failedRelease(spec.version()).isPresent()
-                || (fresh.stream().noneMatch(ElasticMember::isHealthy)
-                        && fresh.stream().anyMatch(m -> m.isOverdue(spec.lifecycle(), context.time())));
-    }
-
     /** Creates instances and returns the last sequence number used. */
     private int createInstances(int count, Version wanted, int last) {
         if (count == 0) {
@@ -305,7 +321,7 @@ final class ElasticReconciler {
             InstanceSpec instance = wanted.member()
                     .ownedBy(
                             new InstanceSpec.MemberOwner(cluster.id(), wanted.number()),
-                            port(ports, id),
+                            port(ports, id, instancePort(wanted)),
                             addresses.map(a -> a.next(id)).orElse(""))
                     .running(spec.vpn().isEmpty());
             builder.create(ResourceMeta.first(id, base + "-" + number, context.time()), instance);
@@ -324,12 +340,12 @@ final class ElasticReconciler {
     }
 
     /** Servers in a cloud have addresses of their own, and need no port of a worker. */
-    private PublishedPort port(NodePortAllocator ports, String id) {
+    private PublishedPort port(NodePortAllocator ports, String id, int inside) {
         if (spec.vpn().isPresent()) {
             int own = spec.runsInCloud() ? ElasticWorkerSetup.PORT : ports.next(id);
             return new PublishedPort(own, own);
         }
-        int inside = spec.listener().instancePort();
+
         return new PublishedPort(spec.runsInCloud() ? inside : ports.next(id), inside);
     }
 

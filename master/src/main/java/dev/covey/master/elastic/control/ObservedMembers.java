@@ -14,12 +14,14 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +35,9 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
 
     /** The label that protects an instance from scale-in. */
     private static final String PROTECTED = "protected";
+
+    /** A crash after this much health is the first of a new series. */
+    private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
     List<ElasticMember> members() {
         List<Map<String, Health>> fronts = Stream.of(
@@ -114,6 +119,9 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
         Optional<Seen> was = Optional.ofNullable(before.seen().get(instance.id()));
         Presence is = presence(instance, healthReports, was);
         boolean starting = is == Presence.SILENT && isStarting(instance, was);
+        Instant since = was.filter(seen -> seen.presence() == is && seen.starting() == starting)
+                .map(Seen::since)
+                .orElse(time);
         return new ElasticMember(
                 instance.id(),
                 instance.spec()
@@ -121,14 +129,30 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                         .flatMap(InstanceSpec.Owner::memberVersion)
                         .orElseThrow(),
                 instance.meta().createdAt(),
-                was.filter(seen -> seen.presence() == is && seen.starting() == starting)
-                        .orElseGet(() -> new Seen(is, time, starting)),
+                new Seen(is, since, starting, crashes(instance, was)),
                 Optional.ofNullable(before.leaving().get(instance.id())),
                 isDisplaced(instance) || isUnmanaged(instance),
                 instance.meta().labels().containsKey(PROTECTED),
                 !healthReports.isEmpty() && healthReports.stream().allMatch(o -> o == Health.IDLE),
                 inTouchSince,
                 instance.status().map(InstanceStatus::node).orElse(""));
+    }
+
+    private Optional<ElasticState.Crashes> crashes(
+            Resource<InstanceSpec, InstanceStatus> instance, Optional<Seen> was) {
+        boolean stable = was.filter(seen -> seen.presence() == Presence.HEALTHY
+                        && time.isAfter(seen.since().plus(STABLE_AFTER)))
+                .isPresent();
+        Optional<ElasticState.Crashes> known =
+                was.flatMap(Seen::crashes).map(old -> stable ? new ElasticState.Crashes(0, old.last()) : old);
+        return instance.status()
+                .flatMap(InstanceStatus::lastExit)
+                .filter(InstanceExit::isCausedByInstance)
+                .map(InstanceExit::at)
+                .filter(at -> known.filter(old -> old.last().equals(at)).isEmpty())
+                .map(at -> new ElasticState.Crashes(
+                        known.map(ElasticState.Crashes::count).orElse(0) + 1, at))
+                .or(() -> known);
     }
 
     /** A process that is started again, after a crash or on request, needs as long as a new one. */

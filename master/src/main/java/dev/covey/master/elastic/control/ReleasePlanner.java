@@ -44,6 +44,7 @@ public record ReleasePlanner(
     /** Returns whether no instance of the current version may start yet. */
     public static boolean blocks(ElasticSpec spec, ElasticState state) {
         boolean due = !spec.lifecycle().releaseCommand().isEmpty()
+                && spec.rollbackTo().isEmpty()
                 && state.release()
                         .filter(run -> run.is(spec.version(), ReleaseState.SUCCEEDED))
                         .isEmpty();

@@ -7,59 +7,63 @@ import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.SecretBinding;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
-/** Describes an update that was rolled back, for its operation, its event and the cluster status. */
+/** Describes a version that has failed, for its operation, its event and the cluster status. */
 public final class RollbackNotice {
 
     private static final Duration SHOWN_FOR = Duration.ofDays(1);
 
     private RollbackNotice() {}
 
-    /** Names the refused image, the restored one, and an instance whose logs show the cause. */
+    /**
+     * Names the refused image, the restored one, and an instance whose logs show the cause.
+     *
+     * @param restored empty if no version has been healthy yet
+     * @param cause a clause such as "an instance crashed 3 times"
+     */
     static String message(
             Resources resources,
             ElasticSpec refused,
-            InstanceSpec restored,
-            List<Resource<InstanceSpec, InstanceStatus>> members) {
-        String example = members.stream()
-                .filter(i -> i.spec()
-                                .owner()
-                                .flatMap(InstanceSpec.Owner::memberVersion)
-                                .orElseThrow()
-                        == refused.version())
-                .min(Comparator.comparing(i -> i.meta().createdAt()))
-                .map(instance -> example(resources, instance))
-                .orElse("");
-        if (SecretBinding.isRotated(restored, refused.member())) {
-            return ("The update with image '%s' and a secret's new value was rolled back: its instances did not"
-                            + " answer within %s. The cluster keeps image '%s' and the old value until its next roll-out.%s")
-                    .formatted(
-                            image(resources, refused.member()),
-                            DeadlineNotice.startup(refused.lifecycle()),
-                            image(resources, restored),
-                            example);
+            Optional<InstanceSpec> restored,
+            String cause,
+            Resource<InstanceSpec, InstanceStatus> instance) {
+        String image = image(resources, refused.member());
+        String example = example(resources, instance);
+        if (restored.isEmpty()) {
+            return "The cluster does not work with image '%s': %s. It keeps trying until you change or delete it.%s"
+                    .formatted(image, cause, example);
         }
-        return "The update with image '%s' was rolled back: its instances did not answer within %s."
-                        .formatted(image(resources, refused.member()), DeadlineNotice.startup(refused.lifecycle()))
-                + " The cluster keeps %s.%s".formatted(kept(resources, refused, restored), example);
+        if (SecretBinding.isRotated(restored.get(), refused.member())) {
+            return ("The update with image '%s' and a secret's new value was rolled back: %s."
+                            + " The cluster keeps image '%s' and the old value until its next roll-out.%s")
+                    .formatted(image, cause, image(resources, restored.get()), example);
+        }
+        return "The update with image '%s' was rolled back: %s. The cluster keeps %s.%s"
+                .formatted(image, cause, kept(resources, refused, restored.get()), example);
     }
 
-    /** Describes an update whose release command has failed. */
-    static String message(Resources resources, ElasticSpec refused, InstanceSpec restored, ReleaseRun run) {
+    /** Describes a version whose release command has failed. */
+    static String message(Resources resources, ElasticSpec refused, Optional<InstanceSpec> restored, ReleaseRun run) {
+        if (restored.isEmpty()) {
+            return run.message() + " To run it again, use 'covey cluster rollout'.";
+        }
         String logs = run.node().isEmpty()
                 ? ""
                 : " See 'covey instance logs %s'.".formatted(ShellWords.lastArgument(run.name()));
         return "%s The update with image '%s' was rolled back, and the cluster keeps %s.%s"
-                .formatted(run.message(), image(resources, refused.member()), kept(resources, refused, restored), logs);
+                .formatted(
+                        run.message(),
+                        image(resources, refused.member()),
+                        kept(resources, refused, restored.get()),
+                        logs);
     }
 
     /** The message, while it is recent enough to be a warning. */
@@ -74,7 +78,11 @@ public final class RollbackNotice {
     }
 
     private static String example(Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
-        String why = FailedChecks.why(resources, instance);
+        String why = instance.status()
+                .flatMap(InstanceStatus::lastExit)
+                .filter(InstanceExit::isCausedByInstance)
+                .map(InstanceExit::message)
+                .orElseGet(() -> FailedChecks.why(resources, instance));
         String cause = why.isEmpty() ? "" : " %s: %s".formatted(instance.name(), why);
         return instance.spec().runsInCloud()
                 ? cause

@@ -20,9 +20,11 @@ import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.vpn.VpnKinds;
+import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -66,6 +68,15 @@ public record ElasticSettings(
                     .map(each ->
                             new BastionSettings(true, each.image(), each.port().orElse(0)))
                     .orElse(new BastionSettings(false, "", 0));
+        }
+
+        /** Keeps the port and the host key of an existing bastion, and chooses those of a new one. */
+        ElasticSpec.BastionIdentity identity(
+                Optional<ElasticSpec.BastionIdentity> before, Resources resources, String row, StoreSealer seals) {
+            var known = before.orElseGet(() -> new ElasticSpec.BastionIdentity(
+                    new NodePortAllocator(resources).next(row),
+                    seals.seal(row, P256Key.generate().pem())));
+            return bastionPort == 0 ? known : new ElasticSpec.BastionIdentity(bastionPort, known.hostKey());
         }
     }
     /**
@@ -155,7 +166,7 @@ public record ElasticSettings(
         InstanceSpec member = before.map(ElasticSpec::member).equals(Optional.of(asked))
                 ? asked
                 : SecretBindings.current(resources, asked);
-        int version = before.map(old -> old.version() + (old.member().equals(member) ? 0 : 1))
+        int version = before.map(old -> old.version() + (needsNewInstances(old, member) ? 1 : 0))
                 .orElse(1);
         return new ElasticSpec(
                 member,
@@ -164,11 +175,25 @@ public record ElasticSettings(
                 listener,
                 rollout,
                 dnsName,
-                bastionSpec(resources, member),
+                bastionSpec(
+                        resources,
+                        member,
+                        () -> bastion.identity(
+                                before.flatMap(ElasticSpec::bastion).flatMap(ElasticSpec.Bastion::identity),
+                                resources,
+                                row,
+                                seals)),
                 vpnSpec(resources),
                 lifecycle,
                 Optional.empty(),
-                rebalance);
+                rebalance,
+                before.flatMap(ElasticSpec::rollbackTo));
+    }
+
+    /** A container publishes its port when it is created. */
+    private boolean needsNewInstances(ElasticSpec old, InstanceSpec member) {
+        return !old.member().equals(member)
+                || (old.usesWorkerBalancers() && old.listener().instancePort() != listener.instancePort());
     }
 
     boolean servesVpn() {
@@ -226,7 +251,8 @@ public record ElasticSettings(
         return Optional.of(new ElasticSpec.Vpn(route, vpn.masquerade(), vpn.blockTorrents()));
     }
 
-    private Optional<ElasticSpec.Bastion> bastionSpec(Resources resources, InstanceSpec member) {
+    private Optional<ElasticSpec.Bastion> bastionSpec(
+            Resources resources, InstanceSpec member, Supplier<ElasticSpec.BastionIdentity> identity) {
         if (!bastion.createBastion()) {
             return Optional.empty();
         }
@@ -243,6 +269,9 @@ public record ElasticSettings(
             image = ImageChecks.requireComplete(resources, image).id();
         }
         int port = bastion.bastionPort();
-        return Optional.of(new ElasticSpec.Bastion(image, port == 0 ? OptionalInt.empty() : OptionalInt.of(port)));
+        return Optional.of(new ElasticSpec.Bastion(
+                image,
+                port == 0 ? OptionalInt.empty() : OptionalInt.of(port),
+                member.runsInCloud() ? Optional.empty() : Optional.of(identity.get())));
     }
 }

@@ -3,6 +3,7 @@ package dev.covey.master.elastic.settings;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.images.ImageChecks;
 import dev.covey.master.guests.instances.LaunchInput;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.guests.secrets.SealedEnvironment;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.FieldChecks;
@@ -11,13 +12,16 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Setting;
+import dev.covey.model.ValueFormat;
 import dev.covey.model.elastic.CloudSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.CloudServerSpec;
 import dev.covey.model.guests.ContainerPrivileges;
+import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -30,8 +34,11 @@ import java.util.Optional;
  * The settings from which the instances of an elastic cluster are made.
  *
  * @param cloud Name or id of the cloud to run in; empty for the cluster's own workers.
- * @param image The image of each instance, by name or id.
- * @param flavor The flavor (processors, memory and disk) of each instance, by name or id.
+ * @param image The image of each instance, by name or id, or as a reference to a registry such as nginx:stable.
+ * @param flavor A named size of each instance; empty for none. The processors, memory and disk override parts of it.
+ * @param cpuMillis The processor limit of each instance. Without a flavor it defaults to one processor.
+ * @param memoryBytes The memory limit of each instance. Without a flavor it defaults to 512 MiB.
+ * @param diskBytes What each instance may write. Without a flavor there is no limit.
  * @param zone Only workers of this zone run the instances; empty for any zone.
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
  */
@@ -40,7 +47,17 @@ public record InstanceTemplate(
         String cloud,
 
         @Setting(option = Setting.NO_OPTION) String image,
-        @Setting(label = "FLAVOR") String flavor,
+        @Setting(byDefault = "\"\"", label = "FLAVOR") String flavor,
+
+        @Setting(writeOnly = true, option = "--cpu", format = ValueFormat.CORES)
+        Optional<Integer> cpuMillis,
+
+        @Setting(writeOnly = true, option = "--memory", format = ValueFormat.CAPACITY)
+        Optional<Long> memoryBytes,
+
+        @Setting(writeOnly = true, option = "--disk", format = ValueFormat.CAPACITY)
+        Optional<Long> diskBytes,
+
         @FlattenedFields LaunchInput launch,
         @Setting(byDefault = "\"\"", label = "ZONE") String zone,
 
@@ -57,6 +74,9 @@ public record InstanceTemplate(
                 member.setting().cloud(),
                 member.image(),
                 member.flavor(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 spec.vpn().isPresent() ? launch.withCommand(List.of()) : launch,
                 member.onWorker().map(each -> each.placement().zone()).orElse(""),
                 member.onWorker().map(each -> each.options().shutdownSeconds()).orElse(SHUTDOWN_SECONDS));
@@ -68,17 +88,28 @@ public record InstanceTemplate(
         var environment = before.flatMap(InstanceSpec::onWorker)
                 .map(WorkerInstanceSpec::environment)
                 .orElse(Map.of());
-        var member = new WorkerInstanceSpec(
+        Optional<Resource<FlavorSpec, NoStatus>> named = Optional.of(flavor)
+                .filter(name -> !name.isEmpty())
+                .map(name -> resources.find(GuestKinds.FLAVOR, name));
+        FlavorSpec base = named.map(Resource::spec)
+                .or(() -> before.flatMap(InstanceSpec::onWorker).map(old -> InstanceShape.size(resources, old)))
+                .orElse(FlavorSpec.CONTAINER_DEFAULT);
+        FlavorSpec size = base.overridden(cpuMillis, memoryBytes, diskBytes);
+        String flavorId = named.filter(_ -> size.equals(base)).map(Resource::id).orElse("");
+        return new WorkerInstanceSpec(
                 ImageChecks.requireComplete(resources, image).id(),
-                resources.find(GuestKinds.FLAVOR, flavor).id(),
+                flavorId,
                 true,
                 servesVpn ? ElasticWorkerSetup.COMMAND : launch.command(),
                 SealedEnvironment.changed(environment, launch.environment(), row, seals),
                 List.of(),
                 new InstanceSpec.Placement("", zone, "", ""),
                 InstanceClass.REPLICA,
-                launch.onWorker(before.map(InstanceSpec::setting).orElse(LaunchSettings.NONE), resources, row, seals));
-        return member.with(member.options().withShutdownSeconds(shutdownSeconds));
+                Optional.empty(),
+                launch.onWorker(before.map(InstanceSpec::setting).orElse(LaunchSettings.NONE), resources, row, seals),
+                InstanceOptions.DEFAULT
+                        .withShutdownSeconds(shutdownSeconds)
+                        .withSize(Optional.of(size).filter(_ -> flavorId.isEmpty())));
     }
 
     /** Returns the specification of a cloud server. The image, flavor, network and keypair are the cloud's own. */
@@ -90,6 +121,10 @@ public record InstanceTemplate(
                 launch.environment().values().stream().noneMatch(Optional::isPresent), "environment", useUserData);
         FieldChecks.require(launch.secrets().values().stream().noneMatch(Optional::isPresent), "secrets", useUserData);
         String notInCloud = "cannot be set in a cloud.";
+        FieldChecks.require(!flavor.isEmpty(), "flavor", "is required in a cloud.");
+        FieldChecks.require(cpuMillis.isEmpty(), "cpuMillis", notInCloud);
+        FieldChecks.require(memoryBytes.isEmpty(), "memoryBytes", notInCloud);
+        FieldChecks.require(diskBytes.isEmpty(), "diskBytes", notInCloud);
         FieldChecks.require(zone.isEmpty(), "zone", notInCloud);
         FieldChecks.require(shutdownSeconds == SHUTDOWN_SECONDS, "shutdownSeconds", notInCloud);
         FieldChecks.require(launch.privileges().capabilities().isEmpty(), "capabilities", notInCloud);

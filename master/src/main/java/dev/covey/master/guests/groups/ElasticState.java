@@ -67,8 +67,21 @@ public record ElasticState(
      *
      * @param since when it entered this state
      * @param starting whether it is unhealthy because it has not passed a check since its process started
+     * @param crashes absent while its process has never ended by itself
      */
-    public record Seen(Presence presence, Instant since, boolean starting) {}
+    public record Seen(Presence presence, Instant since, boolean starting, Optional<Crashes> crashes) {
+        /** Creates the health of an instance that has never crashed. */
+        public Seen(Presence presence, Instant since, boolean starting) {
+            this(presence, since, starting, Optional.empty());
+        }
+    }
+
+    /**
+     * How often an instance's process has ended since it was last healthy for a while.
+     *
+     * @param last when it last ended, by its worker's clock
+     */
+    public record Crashes(int count, Instant last) {}
 
     /** An instance's health according to its load balancers. */
     public enum Presence {

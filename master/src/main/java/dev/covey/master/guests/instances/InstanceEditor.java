@@ -40,7 +40,6 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
     private static final int MAX_CONTAINER_SHUTDOWN_SECONDS = 240;
 
     private static final FlavorSpec MACHINE_SIZE = new FlavorSpec(1000, GIBIBYTE, 0);
-    private static final FlavorSpec CONTAINER_SIZE = new FlavorSpec(1000, GIBIBYTE / 2, 0);
 
     /** Returns the specification that a new instance starts from. */
     static WorkerInstanceSpec defaults(
@@ -50,7 +49,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 .filter(yes -> yes)
                 .map(_ -> new MachineSettings(MachineSettings.Firmware.BIOS, commonCpuModel(resources), List.of()));
         var options = new InstanceOptions(
-                Optional.of(machine ? MACHINE_SIZE : CONTAINER_SIZE),
+                Optional.of(machine ? MACHINE_SIZE : FlavorSpec.CONTAINER_DEFAULT),
                 usualRestartPolicy(machine),
                 0,
                 0,
@@ -97,10 +96,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
         Optional<Resource<FlavorSpec, NoStatus>> flavor =
                 changes.flavor().map(name -> resources.find(GuestKinds.FLAVOR, name));
         FlavorSpec base = flavor.map(Resource::spec).orElseGet(() -> InstanceShape.size(resources, old));
-        FlavorSpec size = new FlavorSpec(
-                changes.cpuMillis().orElse(base.cpuMillis()),
-                changes.memoryBytes().orElse(base.memoryBytes()),
-                changes.diskBytes().orElse(base.diskBytes()));
+        FlavorSpec size = base.overridden(changes.cpuMillis(), changes.memoryBytes(), changes.diskBytes());
         String flavorId = size.equals(base) ? flavor.map(Resource::id).orElse(old.flavor()) : "";
         var next = new WorkerInstanceSpec(
                 settings.image().equals(old.image()) ? old.image() : image(old, settings.image()),

@@ -15,6 +15,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class OperationParameters {
 
+    /** The name of a parameter that holds a sealed secret. The API does not show it. */
+    static final String SEALED = "sealed";
+
     private OperationParameters() {}
 
     /** Returns the record that an operation was started with. The record may name only some of its parameters. */

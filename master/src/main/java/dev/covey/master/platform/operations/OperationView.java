@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A long-running operation as the API returns it. */
 public record OperationView(
@@ -31,7 +32,9 @@ public record OperationView(
                 spec.actor(),
                 spec.attempt(),
                 spec.cancelled(),
-                spec.parameters(),
+                spec.parameters().entrySet().stream()
+                        .filter(parameter -> !parameter.getKey().equals(OperationParameters.SEALED))
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
                 spec.confirmation().map(code -> new CodeState(code.until(), code.triesLeft(), code.given())),
                 resource.status()
                         .map(OperationStatus.class::cast)

@@ -316,4 +316,25 @@ final class ElasticClustersTest {
     void anElasticClusterHasNoNodesEndpoint() {
         assertThat(root.get(made() + "/nodes").status()).isEqualTo(404);
     }
+
+    @Test
+    void aWriteWithAReferenceIsCheckedBeforeThePullAndKeptOutOfTheOperation() {
+        String pulled = SHOP.replace("one", "registry.example.org/shop");
+        assertThat(root.post(CLUSTERS, pulled.replace("small", "none")).status())
+                .isEqualTo(404);
+        assertThat(root.post(CLUSTERS, pulled.replace("registry.example.org", "169.254.169.254"))
+                        .text())
+                .contains("metadata service");
+        assertThat(root.post(CLUSTERS, SHOP.replace("one", "nginx")).status())
+                .as("a single word")
+                .isEqualTo(404);
+        assertThat(root.post(CLUSTERS + "?plan=true", pulled).text()).contains("shop:latest is pulled first");
+        JsonNode operation = root.post(CLUSTERS, pulled).json();
+        assertThat(operation.path("parameters").propertyNames()).containsOnly("cluster", "pull");
+        assertThat(root.get(CLUSTERS).text()).as("until the pull has succeeded").doesNotContain("shop");
+        var _ = made();
+        assertThat(root.post(CLUSTERS, pulled.replace("80", "81")).status())
+                .as("a taken name")
+                .isEqualTo(409);
+    }
 }

@@ -91,6 +91,9 @@ public final class ElasticFixture {
     /** Ids of the instances that run but fail their checks. */
     final Set<String> hanging = new HashSet<>();
 
+    /** Whether instances of the image "broken" exit every second, instead of hanging. */
+    boolean crashing;
+
     /** How long an instance needs from its start until it passes a check. */
     int startupSeconds;
 
@@ -138,6 +141,7 @@ public final class ElasticFixture {
     final EngineFixture bench = new EngineFixture(
             new InstancesController(liveness(), new MigrationArbiter()),
             new FailureHistoryController(),
+            new ImagePruner(),
             new ElasticController(loads(), new ElasticMetrics(metrics)));
 
     ElasticFixture(int workers) {
@@ -495,6 +499,12 @@ public final class ElasticFixture {
         if (!instance.spec().running()) {
             startedAt.remove(instance.id());
             return new ObservedInstance(node, ReportedState.STOPPED, "");
+        }
+        if (crashing && instance.spec().image().equals("broken")) {
+            var exit = new InstanceExit(
+                    bench.clock.instant(), InstanceExit.ExitReason.EXITED, Optional.of(3), "It exited (exit code 3).");
+            return new ObservedInstance(
+                    node, ReportedState.FAILED, exit.message(), Optional.empty(), Optional.empty(), Optional.of(exit));
         }
         startedAt.putIfAbsent(instance.id(), bench.clock.instant());
         return new ObservedInstance(node, state, "");

@@ -19,10 +19,13 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.LoadBalancerSpec;
 import dev.covey.model.elastic.RolloutPolicy;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.NetworkSpec;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -95,16 +98,32 @@ final class WorkerDrainTest {
         web.bench.seed.change(CoreKinds.CLUSTER, ElasticFixture.WEB, WorkerDrainTest::withBastion);
         web.pass(5);
         String node = bastionNode();
+        var before = web.bench
+                .resources()
+                .find(GuestKinds.WORKER_INSTANCE, "web-bastion")
+                .spec();
+        web.patch("{'drainSeconds': 5}");
         set(node, Availability.DRAINED);
         web.pass(90);
         assertThat(bastionNode()).isNotEmpty().isNotEqualTo(node);
+        var after = web.bench
+                .resources()
+                .find(GuestKinds.WORKER_INSTANCE, "web-bastion")
+                .spec();
+        assertThat(after.ports()).isEqualTo(before.ports());
+        assertThat(after.environment()).as("its host key").isNotEmpty().isEqualTo(before.environment());
         checkRemovable(node);
     }
 
     private static ClusterSpec withBastion(ClusterSpec cluster) {
         ObjectNode spec = Json.tree(ElasticSpec.of(cluster).orElseThrow());
         spec.withObject("/member/setting").put("network", "back").put("keypair", "ops");
-        spec.set("bastion", Json.tree(new ElasticSpec.Bastion("two", OptionalInt.empty())));
+        spec.set(
+                "bastion",
+                Json.tree(new ElasticSpec.Bastion(
+                        "two",
+                        OptionalInt.empty(),
+                        Optional.of(new ElasticSpec.BastionIdentity(30_022, ResourceSeeder.sealed("key"))))));
         return new ElasticClusterSpec(Json.read(spec, ElasticSpec.class));
     }
 

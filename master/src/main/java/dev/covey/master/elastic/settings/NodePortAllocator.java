@@ -1,4 +1,4 @@
-package dev.covey.master.elastic.control;
+package dev.covey.master.elastic.settings;
 
 import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.model.claims.ClaimedItem;
@@ -10,7 +10,7 @@ import java.util.Set;
  * Allocates the worker ports that forward to elastic instances. Each port is unique across all workers, so that any
  * worker can take any instance.
  */
-final class NodePortAllocator {
+public final class NodePortAllocator {
 
     /** The same range as Kubernetes' node ports, which firewalls know. */
     private static final int FIRST = 30_000;
@@ -19,7 +19,8 @@ final class NodePortAllocator {
 
     private final Set<Integer> taken = new HashSet<>();
 
-    NodePortAllocator(Resources resources) {
+    /** Creates an allocator for one transaction. */
+    public NodePortAllocator(Resources resources) {
         ClaimRegistry.of(resources).all().forEach(claim -> {
             if (claim.item() instanceof ClaimedItem.Port port) {
                 taken.add(port.number());
@@ -33,7 +34,7 @@ final class NodePortAllocator {
      *
      * @param instance id of the instance that gets the port
      */
-    int next(String instance) {
+    public int next(String instance) {
         int all = LAST - FIRST + 1;
         int begin = Math.floorMod(instance.hashCode(), all);
         for (int i = 0; i < all; i++) {

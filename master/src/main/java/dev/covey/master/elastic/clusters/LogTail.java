@@ -1,6 +1,5 @@
 package dev.covey.master.elastic.clusters;
 
-import dev.covey.master.guests.groups.ReleaseRun;
 import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.ProblemException;
 import dev.covey.wire.request.MessageBytes;
@@ -12,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the end of a release command's output from its worker, which keeps it after the container is deleted. */
-record ReleaseOutput(NodeRequestBroker broker) {
+/** Reads the end of an instance's output from its worker, which keeps it after the container is deleted. */
+record LogTail(NodeRequestBroker broker) {
 
     private static final int LINES = 20;
     private static final int MAX_LINE = 300;
@@ -22,23 +21,22 @@ record ReleaseOutput(NodeRequestBroker broker) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Returns the last lines, or one that says why they are missing. Blocks. */
-    List<String> lastLines(ReleaseRun run) throws InterruptedException {
-        if (run.node().isEmpty()) {
+    List<String> lastLines(String node, String instance) throws InterruptedException {
+        if (node.isEmpty()) {
             return List.of();
         }
         NodeRequest.Builder request = NodeRequest.newBuilder()
-                .setInstance(run.instance())
+                .setInstance(instance)
                 .setReadLog(ReadLog.newBuilder().setLines(LINES));
-        try (NodeRequestBroker.ActiveRequest reading = broker.ask(run.node(), request)) {
+        try (NodeRequestBroker.ActiveRequest reading = broker.ask(node, request)) {
             List<String> lines =
                     read(reading).lines().filter(line -> !line.isBlank()).toList();
             return lines.stream()
                     .skip(Math.max(0, lines.size() - LINES))
-                    .map(ReleaseOutput::printable)
+                    .map(LogTail::printable)
                     .toList();
         } catch (ProblemException e) {
-            return List.of("The output of the release command is unavailable. "
-                    + e.problem().message());
+            return List.of("Its output is unavailable. " + e.problem().message());
         }
     }
 

@@ -1,0 +1,103 @@
+package dev.covey.master.elastic.control;
+
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The kept versions of one elastic cluster. Only the cluster's controller writes them.
+ *
+ * @param cluster its id
+ */
+public record VersionHistory(StoreView view, String cluster) {
+    /** The two limits are separate, so that failed attempts cannot displace the versions that worked. */
+    private static final int KEPT_HEALTHY = 5;
+
+    private static final int KEPT_OTHERS = 3;
+
+    /** Returns the versions, newest first. */
+    public List<ClusterVersion> list() {
+        return view.list(ClusterVersion.PREFIX + cluster + "/").stream()
+                .map(VersionHistory::read)
+                .sorted(Comparator.comparingInt(ClusterVersion::number).reversed())
+                .toList();
+    }
+
+    /** Returns a version unless it is no longer kept, or the controller has not seen it yet. */
+    public Optional<ClusterVersion> find(int number) {
+        return view.get(row(number)).map(VersionHistory::read);
+    }
+
+    /** Records the current version and its outcome so far, and drops the oldest versions. */
+    void record(
+            ElasticSpec spec,
+            ElasticState state,
+            Optional<ClusterVersion.Failure> failure,
+            Instant now,
+            TransactionBuilder builder) {
+        Optional<ClusterVersion> stored = find(spec.version());
+        ClusterVersion known = stored.orElseGet(() -> ClusterVersion.of(
+                spec, state.proven().map(proven -> changes(proven, spec)).orElse(List.of()), now));
+        boolean healthy = state.hasProven(spec.version());
+        ClusterVersion next = known.withHealthy(healthy)
+                .withFailure(known.failure().or(() -> failure).filter(_ -> !healthy));
+        if (!stored.equals(Optional.of(next))) {
+            builder.put(row(next.number()), Json.bytes(next));
+            list().stream()
+                    .filter(other -> other.healthy() == healthy && other.number() != next.number())
+                    .skip((healthy ? KEPT_HEALTHY : KEPT_OTHERS) - 1)
+                    .forEach(old -> builder.delete(row(old.number())));
+        }
+    }
+
+    void deleteAll(TransactionBuilder builder) {
+        list().forEach(version -> builder.delete(row(version.number())));
+    }
+
+    private List<String> changes(ElasticState.Version before, ElasticSpec after) {
+        Map<String, Function<InstanceSpec, Object>> parts = Map.of(
+                "image", InstanceSpec::image,
+                "command", member -> member.onWorker().map(WorkerInstanceSpec::command),
+                "environment", member -> member.onWorker().map(WorkerInstanceSpec::environment),
+                "secrets", member -> member.setting().secrets(),
+                "network", member -> member.setting().network(),
+                "user data", member -> member.setting().userData(),
+                "size",
+                        member -> List.of(
+                                member.flavor(),
+                                member.onWorker().flatMap(each -> each.options().size())));
+        Stream<String> port = find(before.number())
+                .filter(old -> old.instancePort() != after.listener().instancePort())
+                .map(_ -> "port")
+                .stream();
+        return Stream.concat(
+                        port,
+                        parts.entrySet().stream()
+                                .filter(part -> !part.getValue()
+                                        .apply(before.member())
+                                        .equals(part.getValue().apply(after.member())))
+                                .map(Map.Entry::getKey))
+                .sorted()
+                .toList();
+    }
+
+    private String row(int number) {
+        return ClusterVersion.PREFIX + cluster + "/" + number;
+    }
+
+    private static ClusterVersion read(StoreRow row) {
+        return Json.read(row.value(), ClusterVersion.class);
+    }
+}
