@@ -3,17 +3,15 @@ package dev.covey.cli.apply;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
-import dev.covey.cli.client.CliException;
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.InstanceRemoval;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,38 +20,83 @@ record ApplyExecutor(
         ClusterInventory inventory,
         ApiClient client,
         OutputPrinter output,
-        InstantSource clock,
-        Duration timeout,
+        ApplyWaiter waiter,
         Supplier<Optional<Api.ApplyFirewallRequest.Ssh>> sshLogin) {
 
     private static final int ACCEPTED = 202;
+    private static final String PULL = "pull";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration PLACEMENT_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Makes one change, and returns the id of the operation that goes on afterwards, if there is one. */
-    Optional<String> execute(PlannedChange change) {
+    /**
+     * The result of one change.
+     *
+     * @param change with the difference that a pull has found
+     * @param operation the one that goes on afterwards
+     */
+    record Outcome(PlannedChange change, Optional<Api.Operation> operation) {}
+
+    /** Makes one change. If that needs an image, it waits for the pull. */
+    Outcome execute(PlannedChange change) {
+        DeclaredKind kind = change.kind();
+        // The API writes a cluster only after the pull, and then drops this parameter.
+        Optional<Api.Operation> running = send(change)
+                .map(started -> started.parameters().has(PULL)
+                        ? waiter.reached(
+                                change.title(),
+                                started,
+                                now -> !now.parameters().has(PULL))
+                        : started)
+                .filter(_ -> !kind.isAwaited());
+        if (change.action() instanceof PlannedChange.Pull pull) {
+            inventory.invalidate(DeclaredKind.IMAGE);
+            var content = new PlannedChange.FieldDiff(
+                    "image", imageOf(kind, pull.view()), imageOf(kind, inventory.reread(kind, change.name())));
+            if (!content.from().equals(content.to())) {
+                return new Outcome(
+                        change.with(
+                                pull,
+                                Stream.concat(change.fields().stream(), Stream.of(content))
+                                        .toList()),
+                        running);
+            }
+        }
+        return new Outcome(change, running);
+    }
+
+    private static JsonNode imageOf(DeclaredKind kind, JsonNode view) {
+        return kind == DeclaredKind.IMAGE
+                ? Api.Image.of(view).idJson()
+                : Api.Cluster.of(view).elastic().imageJson();
+    }
+
+    private Optional<Api.Operation> send(PlannedChange change) {
         return switch (change.action()) {
             case PlannedChange.Create create when change.kind().isReplaced() -> replace(change.kind(), create.values());
             case PlannedChange.Update update when change.kind().isReplaced() -> replace(change.kind(), update.patch());
             case PlannedChange.Create create -> create(change, create);
             case PlannedChange.Update update -> operation(patch(change.kind(), update.view(), update.patch()));
+            case PlannedChange.Pull pull
+            when change.kind() == DeclaredKind.IMAGE ->
+                operation(client.post(change.kind().path() + ":pull", pull.body()));
+            case PlannedChange.Pull pull -> operation(patch(change.kind(), pull.view(), pull.body()));
             // No If-Match: deleting an instance changes its volumes, and the path's id says which resource is meant.
             case PlannedChange.Delete delete -> delete(change.kind(), delete.view());
             case PlannedChange.Unchanged _ -> Optional.empty();
         };
     }
 
-    private Optional<String> delete(DeclaredKind kind, JsonNode view) {
-        Optional<String> operation = operation(client.delete(inventory.path(kind, view)));
+    private Optional<Api.Operation> delete(DeclaredKind kind, JsonNode view) {
+        Optional<Api.Operation> operation = operation(client.delete(inventory.path(kind, view)));
         if (kind == DeclaredKind.CLUSTER) {
             // Its draining instances still use the image and the network, which may be deleted next.
-            new InstanceRemoval(client, timeout)
+            new InstanceRemoval(client, waiter.timeout())
                     .awaitCluster(Api.Cluster.of(view).id());
         }
         return operation;
     }
 
-    private Optional<String> replace(DeclaredKind kind, ObjectNode fields) {
+    private Optional<Api.Operation> replace(DeclaredKind kind, ObjectNode fields) {
         ObjectNode body = fields.deepCopy();
         if (kind == DeclaredKind.FIREWALL) {
             inventory
@@ -73,16 +116,15 @@ record ApplyExecutor(
         return Optional.empty();
     }
 
-    private Optional<String> create(PlannedChange change, PlannedChange.Create create) {
+    private Optional<Api.Operation> create(PlannedChange change, PlannedChange.Create create) {
         DeclaredKind kind = change.kind();
         ApiReply reply = client.post(create.request().path(), create.body(change.name()));
-        Optional<String> operation = operation(reply);
+        Optional<Api.Operation> operation = operation(reply);
         if (operation.isPresent()) {
             inventory.invalidate(kind);
         }
         if (operation.isPresent() && kind.isAwaited()) {
-            output.note("Waiting for %s (operation %s).".formatted(change.title(), operation.get()));
-            await(operation.get());
+            var _ = waiter.succeeded(change.title(), operation.get());
             operation = Optional.empty();
         }
         // Some fields can only be set by an update.
@@ -113,9 +155,10 @@ record ApplyExecutor(
             inventory.invalidate(DeclaredKind.CLUSTER);
         }
         String path = inventory.path(kind, view);
+        ObjectNode body = kind == DeclaredKind.CLUSTER ? WorkloadRollouts.rolling(view, patch) : patch;
         return inventory.schema(kind).isConditional()
-                ? client.patch(path, patch, revision(kind, view))
-                : client.patch(path, patch);
+                ? client.patch(path, body, revision(kind, view))
+                : client.patch(path, body);
     }
 
     /** Returns the revision that the plan saw, unless this run has changed it by giving a secret a new value. */
@@ -131,8 +174,8 @@ record ApplyExecutor(
 
     /** A backup schedule takes an instance only once it has a worker. After the timeout, the API refuses. */
     private void awaitPlacement(JsonNode names) {
-        Instant end = clock.instant().plus(PLACEMENT_TIMEOUT);
-        while (isAnyUnplaced(names) && clock.instant().isBefore(end)) {
+        Instant end = waiter.now().plus(PLACEMENT_TIMEOUT);
+        while (isAnyUnplaced(names) && waiter.now().isBefore(end)) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
@@ -146,30 +189,7 @@ record ApplyExecutor(
                 .anyMatch(view -> Api.Instance.of(view).status().node().isEmpty());
     }
 
-    private static Optional<String> operation(ApiReply reply) {
-        return reply.status() == ACCEPTED
-                ? Optional.of(CellFormatter.text(Api.Operation.of(reply).id()))
-                : Optional.empty();
-    }
-
-    private void await(String id) {
-        Instant end = clock.instant().plus(timeout);
-        String path = DeclaredKind.SETTINGS.path() + "/operations/" + ApiClient.encodeSegment(id);
-        do {
-            Api.Operation.Status status = Api.Operation.of(client.get(path)).status();
-            String state = status.state();
-            if (state.equals("Succeeded")) {
-                return;
-            }
-            if (state.equals("Failed") || state.equals("Cancelled")) {
-                throw new CliException(
-                        ExitCode.FAILED,
-                        "%s: %s (see 'covey operation show %s')."
-                                .formatted(state, CellFormatter.text(status.result()), id));
-            }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        } while (clock.instant().isBefore(end));
-        throw new CliException(
-                ExitCode.UNKNOWN, "The operation is still running. See 'covey operation show %s'.".formatted(id));
+    static Optional<Api.Operation> operation(ApiReply reply) {
+        return Optional.of(reply).filter(_ -> reply.status() == ACCEPTED).map(Api.Operation::of);
     }
 }

@@ -6,6 +6,7 @@ import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.ProblemException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Works out the changes that bring a cluster to its manifests, and has the API check them in dry runs. */
 final class ApplyPlanner {
 
-    private static final String DRY_RUN = "?plan=true";
+    static final String DRY_RUN = "?plan=true";
 
     private final ClusterInventory inventory;
     private final ExternalValues external;
@@ -42,7 +43,9 @@ final class ApplyPlanner {
             int before = errors.count();
             boolean allExist = references.check(manifest, errors);
             compare(manifest, resend)
+                    .map(new SealedComparison(inventory)::narrowed)
                     .map(change -> allExist && errors.count() == before ? tried(manifest, change) : untried(change))
+                    .map(change -> pullingAgain(manifest, change))
                     .ifPresent(change -> {
                         changes.add(change);
                         anyCreated |= change.action() instanceof PlannedChange.Create;
@@ -59,6 +62,14 @@ final class ApplyPlanner {
             }
         }
         return changes;
+    }
+
+    private PlannedChange pullingAgain(ResourceManifest manifest, PlannedChange change) {
+        return inventory
+                .find(manifest.kind(), manifest.name())
+                .filter(_ -> change.action() instanceof PlannedChange.Unchanged)
+                .map(view -> new ResourceDiffer(inventory, external, errors, manifest).pullingAgain(change, view))
+                .orElse(change);
     }
 
     private boolean isFullAdministrator(ResourceManifest manifest) {
@@ -84,6 +95,9 @@ final class ApplyPlanner {
             return view.isPresent() ? Optional.of(differ.update(view.get(), resend)) : differ.create();
         } catch (CliException e) {
             refused(manifest, e);
+            return Optional.empty();
+        } catch (ProblemException e) {
+            refused(manifest, new CliException(ExitCode.USAGE, e.problem().message()));
             return Optional.empty();
         }
     }
@@ -156,8 +170,9 @@ final class ApplyPlanner {
         return (Api.Resource.of(update.view()).hasRevision()
                         || !change.kind().section().isEmpty())
                 && update.patch().propertyNames().stream()
-                        .allMatch(field -> change.kind().isComparedByMaster(field)
-                                || (schema.pointer(field).isPresent() && !FieldRules.isSealed(field)));
+                        .allMatch(field -> !FieldRules.isSealed(field)
+                                && (change.kind().isComparedByMaster(field)
+                                        || schema.pointer(field).isPresent()));
     }
 
     private static boolean changesNothing(Api.Plan plan) {

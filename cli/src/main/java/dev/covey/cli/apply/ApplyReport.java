@@ -19,9 +19,18 @@ final class ApplyReport {
     /** Returns the diff. It leaves out the unchanged resources that have no note. */
     static List<String> diff(List<PlannedChange> changes) {
         return changes.stream()
+                .map(ApplyReport::notingPull)
                 .filter(change -> change.writes() || !change.notes().isEmpty())
                 .flatMap(ApplyReport::lines)
                 .toList();
+    }
+
+    private static PlannedChange notingPull(PlannedChange change) {
+        String note = "the tag is pulled again, and new content is deployed";
+        return change.action() instanceof PlannedChange.Pull
+                ? change.noting(
+                        Stream.concat(change.notes().stream(), Stream.of(note)).toList())
+                : change;
     }
 
     private static Stream<String> lines(PlannedChange change) {

@@ -5,6 +5,7 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.json.Json;
 import java.util.HashMap;
@@ -51,6 +52,26 @@ final class ClusterInventory {
 
     Optional<JsonNode> find(DeclaredKind kind, String name) {
         return Optional.ofNullable(all(kind).get(name));
+    }
+
+    /** Returns whether the API pulls a cluster's image of this name, instead of using one that a user has created. */
+    boolean isInRegistry(String image) {
+        return ImageReference.isMeantBy(image)
+                && find(DeclaredKind.IMAGE, image)
+                        .map(view -> Api.Image.of(view).managed())
+                        .orElse(true);
+    }
+
+    /**
+     * Returns a resource as it is now, and leaves the list that the plan is based on as it is. Throws if it is gone.
+     */
+    JsonNode reread(DeclaredKind kind, String name) {
+        for (JsonNode view : list(kind)) {
+            if (Api.Resource.of(view).name().equals(name)) {
+                return view;
+            }
+        }
+        throw new CliException(ExitCode.NOT_FOUND, "It has been deleted or renamed meanwhile.");
     }
 
     /** Makes the next use of a kind list it again. */

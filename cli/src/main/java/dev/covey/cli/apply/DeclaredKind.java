@@ -32,6 +32,7 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
     static final DeclaredKind NODE = of("node").orElseThrow();
     static final DeclaredKind ADMIN = of("admin").orElseThrow();
     static final DeclaredKind SECRET = of("secret").orElseThrow();
+    static final DeclaredKind IMAGE = of("image").orElseThrow();
     static final DeclaredKind INSTANCE = of("instance").orElseThrow();
     static final DeclaredKind CLUSTER = of("cluster").orElseThrow();
     static final DeclaredKind DOMAIN = of("domain").orElseThrow();
@@ -150,7 +151,7 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
 
     /** Returns whether a dry run shows if the field differs, although the API does not return it. */
     boolean isComparedByMaster(String field) {
-        return this == SECRET && field.equals(Api.UpdateSecretRequest.VALUE);
+        return FieldRules.isSealed(field) || (this == SECRET && field.equals(Api.UpdateSecretRequest.VALUE));
     }
 
     /** Returns how messages name a resource of this kind. */
@@ -262,7 +263,9 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
             case "node", "inbound" -> when(Api.Resource.of(view).labels().has(OWNER_LABEL), owned);
             case "instance" -> when(!Api.Instance.of(view).cluster().isEmpty(), owned);
             case "volume" -> when(Api.Volume.of(view).path().equals(VolumeMount.ROOT), "is an instance's root disk");
-            case "image" -> when(!Api.Image.of(view).completeJson().asBoolean(true), "is not completely uploaded");
+            case "image" ->
+                when(!Api.Image.of(view).completeJson().asBoolean(true), "is not completely uploaded")
+                        .or(() -> when(Api.Image.of(view).managed(), "is a version that Covey pulls and prunes"));
             case "cluster" -> when(!Api.Cluster.of(view).hasElastic(), "is not an elastic cluster");
             default -> Optional.empty();
         };

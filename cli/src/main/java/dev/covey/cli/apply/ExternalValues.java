@@ -81,7 +81,12 @@ final class ExternalValues {
 
     /** Returns the message of a refusal, which may quote the request, without the values that were read. */
     String redacted(CliException refusal) {
-        String message = String.valueOf(refusal.getMessage());
+        return redacted(String.valueOf(refusal.getMessage()));
+    }
+
+    /** Returns a text without the values that were read. */
+    String redacted(String text) {
+        String message = text;
         for (String value : read) {
             message = message.replace(value, HIDDEN);
         }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -45,6 +46,7 @@ public final class ManifestApplier {
     private final ClusterInventory inventory;
     private final OutputPrinter output;
     private final ExternalValues external;
+    private final Map<List<String>, ResourceManifest> manifests = new LinkedHashMap<>();
     private final List<PlannedChange> changes;
 
     /** Checks all manifests and compares them with the cluster. */
@@ -53,7 +55,7 @@ public final class ManifestApplier {
         this.output = output;
         this.external = new ExternalValues(options.environment());
         ManifestErrors errors = new ManifestErrors();
-        Map<List<String>, ResourceManifest> manifests = new LinkedHashMap<>();
+
         for (ManifestReader.YamlDocument document : files.documents()) {
             new ManifestBinder(document, errors, options.sizes())
                     .bind(inventory::schema)
@@ -80,7 +82,7 @@ public final class ManifestApplier {
         List<ObjectNode> all = changes.stream()
                 .map(change -> ApplyReport.json(change, Optional.empty()))
                 .toList();
-        finish(all, true);
+        finish(all, changes, true);
     }
 
     /**
@@ -106,49 +108,100 @@ public final class ManifestApplier {
      * Makes the changes in order, and stops at the first that fails.
      *
      * @param timeout applies to each awaited operation
+     * @param wait whether to wait until the declared instances and clusters run as declared
      * @param sshLogin the user's SSH session, which a firewall change must not block
      * @param confirmUnplanned gets the losses of a change that the plan did not mark, and throws to refuse
      */
     public void apply(
             InstantSource clock,
             Duration timeout,
+            boolean wait,
             Supplier<Optional<Api.ApplyFirewallRequest.Ssh>> sshLogin,
             Consumer<List<String>> confirmUnplanned) {
         ApiClient asking = inventory.client().confirmingWith(confirmUnplanned);
         ApiClient confirmed = inventory.client().confirmingWith(_ -> {});
-        List<ObjectNode> done = new ArrayList<>();
-        for (PlannedChange change : changes) {
-            ApiClient client = change.destroys().isEmpty() ? asking : confirmed;
-            Optional<String> operation;
-            try {
-                operation = new ApplyExecutor(inventory, client, output, clock, timeout, sshLogin).execute(change);
-            } catch (CliException e) {
-                throw stopped(change, e, done.size());
+        var waiter = new ApplyWaiter(inventory.client(), line -> output.note(external.redacted(line)), clock, timeout);
+        var workloads = new WorkloadRollouts(inventory, waiter);
+        List<ApplyExecutor.Outcome> done = new ArrayList<>();
+        try {
+            for (PlannedChange planned : changes) {
+                // Nothing is deleted after a failed deploy, and no wait uses up the time to confirm a firewall change.
+                boolean afterWorkloads =
+                        planned.action() instanceof PlannedChange.Delete || planned.kind() == DeclaredKind.FIREWALL;
+                if (afterWorkloads) {
+                    workloads.verify();
+                } else if (planned.kind() == DeclaredKind.CLUSTER) {
+                    workloads.startInstances();
+                }
+                ApiClient client = planned.destroys().isEmpty() ? asking : confirmed;
+                done.add(execute(
+                        afterWorkloads ? planned : afterPulls(planned, done),
+                        new ApplyExecutor(inventory, client, output, waiter, sshLogin)));
+                if (wait && !afterWorkloads) {
+                    workloads.add(done.getLast());
+                }
             }
-            done.add(ApplyReport.json(change, operation));
-            if (!output.isMachineReadable()) {
-                output.value(ApplyReport.result(change, operation));
-            }
+            workloads.verify();
+        } catch (CliException e) {
+            throw stopped(e, done);
         }
-        finish(done, false);
+        finish(
+                done.stream()
+                        .map(each ->
+                                ApplyReport.json(each.change(), each.operation().map(Api.Operation::id)))
+                        .toList(),
+                done.stream().map(ApplyExecutor.Outcome::change).toList(),
+                false);
     }
 
-    private CliException stopped(PlannedChange change, CliException cause, int position) {
-        long made =
-                changes.stream().limit(position).filter(PlannedChange::writes).count();
-        long all = changes.stream().filter(PlannedChange::writes).count();
+    private ApplyExecutor.Outcome execute(PlannedChange change, ApplyExecutor executor) {
+        try {
+            ApplyExecutor.Outcome outcome = executor.execute(change);
+            if (!output.isMachineReadable()) {
+                output.value(ApplyReport.result(
+                        outcome.change(),
+                        outcome.operation()
+                                .filter(_ -> outcome.change().writes())
+                                .map(Api.Operation::id)));
+            }
+            return outcome;
+        } catch (CliException e) {
+            throw new CliException(e.exit(), change.title() + ": " + e.getMessage());
+        }
+    }
+
+    /** Compares a workload again if a pull has moved the name of an image to new content. */
+    private PlannedChange afterPulls(PlannedChange planned, List<ApplyExecutor.Outcome> done) {
+        boolean outdated = (planned.kind() == DeclaredKind.INSTANCE || planned.kind() == DeclaredKind.CLUSTER)
+                && !planned.writes()
+                && done.stream()
+                        .map(ApplyExecutor.Outcome::change)
+                        .anyMatch(change -> change.kind() == DeclaredKind.IMAGE && change.writes());
+        if (!outdated) {
+            return planned;
+        }
+        ManifestErrors errors = new ManifestErrors();
+        ResourceManifest manifest =
+                Objects.requireNonNull(manifests.get(List.of(planned.kind().word(), planned.name())));
+        List<PlannedChange> again = new ApplyPlanner(inventory, external, errors).plan(List.of(manifest), false, false);
+        errors.requireNone(output);
+        return again.getFirst();
+    }
+
+    private CliException stopped(CliException cause, List<ApplyExecutor.Outcome> done) {
+        long made = done.stream().filter(each -> each.change().writes()).count();
+        long left =
+                changes.stream().skip(done.size()).filter(PlannedChange::writes).count();
+        String count = left == 0 ? "" : " Made %d of %d changes.".formatted(made, made + left);
         String advice = cause.exit() == ExitCode.UNAVAILABLE || cause.exit() == ExitCode.UNKNOWN
                 ? "Apply again to continue."
                 : "Resolve that, then apply again.";
-        return new CliException(
-                cause.exit(),
-                "%s: %s Made %d of %d changes. %s"
-                        .formatted(change.title(), external.redacted(cause), made, all, advice));
+        return new CliException(cause.exit(), "%s%s %s".formatted(external.redacted(cause), count, advice));
     }
 
-    private void finish(List<ObjectNode> all, boolean planned) {
+    private void finish(List<ObjectNode> all, List<PlannedChange> counted, boolean planned) {
         ObjectNode answer = Json.object().put("plan", planned);
         answer.putArray("changes").addAll(all);
-        output.done(answer, ApplyReport.summary(changes, planned));
+        output.done(answer, ApplyReport.summary(counted, planned));
     }
 }

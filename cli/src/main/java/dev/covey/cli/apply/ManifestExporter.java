@@ -80,7 +80,10 @@ public final class ManifestExporter {
                     case "mail" ->
                         Api.SetMailServerRequest.of(manifest).hasUser() ? "To create it, add password." : null;
                     case "dns-name" -> "To create it, add algorithm unless it is hmac-sha256.";
-                    case "image" -> "To create it, add reference, or url and checksum.";
+                    case "image" ->
+                        Api.PullImageRequest.of(manifest).hasReference()
+                                ? null
+                                : "To create it, add reference, or url and checksum.";
                     case "domain" ->
                         Api.AddDomainRequest.of(manifest).passthrough()
                                 ? null

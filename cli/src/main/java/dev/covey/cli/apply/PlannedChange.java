@@ -54,12 +54,28 @@ record PlannedChange(
         }
     }
 
+    /**
+     * A request that pulls an image or a cluster's image again. Only its result shows whether the tag has moved.
+     *
+     * @param body has no secret
+     */
+    record Pull(JsonNode view, ObjectNode body) implements Action {}
+
     record Delete(JsonNode view) implements Action {}
 
     record Unchanged() implements Action {}
 
     PlannedChange destroying(List<String> losses) {
         return new PlannedChange(kind, name, action, fields, notes, losses);
+    }
+
+    /** Returns a copy that has found other differences. */
+    PlannedChange with(Action other, List<FieldDiff> differences) {
+        return new PlannedChange(kind, name, other, differences, notes, destroys);
+    }
+
+    PlannedChange noting(List<String> sentences) {
+        return new PlannedChange(kind, name, action, fields, sentences, destroys);
     }
 
     String title() {
@@ -70,12 +86,13 @@ record PlannedChange(
         return switch (action) {
             case Create _ -> "create";
             case Update _ -> "update";
+            case Pull _ -> fields.isEmpty() ? "unchanged" : "update";
             case Delete _ -> "delete";
             case Unchanged _ -> "unchanged";
         };
     }
 
     boolean writes() {
-        return !(action instanceof Unchanged);
+        return !verb().equals("unchanged");
     }
 }

@@ -88,8 +88,17 @@ final class ReferenceCheck {
                 .forEachEntry((field, value) -> FieldRules.target(field)
                         .filter(_ -> !(inCloud && FieldRules.isOfCloud(field)))
                         .ifPresent(kind -> names(inventory.named(field, value))
+                                .filter(name -> !isPulled(manifest, field, name))
                                 .forEach(name -> found.add(new NamedReference(field, kind, name)))));
         return found;
+    }
+
+    /** A cluster may name an image in a registry. */
+    private boolean isPulled(ResourceManifest manifest, String field, String name) {
+        return manifest.kind() == DeclaredKind.CLUSTER
+                && field.equals(Api.CreateClusterRequest.IMAGE)
+                && !declared(DeclaredKind.IMAGE).contains(name)
+                && inventory.isInRegistry(name);
     }
 
     private static Stream<String> names(JsonNode value) {

@@ -4,6 +4,7 @@ import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +76,51 @@ record ResourceDiffer(
      * @param resend whether to send the fields that the API does not return
      */
     PlannedChange update(JsonNode view, boolean resend) {
+        return manifest.kind() == DeclaredKind.IMAGE && manifest.fields().hasNonNull(Api.PullImageRequest.REFERENCE)
+                ? pull(view)
+                : patch(view, resend);
+    }
+
+    /** An image has no update request. Pulling under its name again moves the name to the new content. */
+    private PlannedChange pull(JsonNode view) {
+        ObjectNode body = Json.object().put(Api.PullImageRequest.NAME, manifest.name());
+        inventory
+                .value(manifest.kind(), view, Api.PullImageRequest.LOGIN)
+                .ifPresent(login -> body.set(Api.PullImageRequest.LOGIN, login));
+        String field = Api.PullImageRequest.REFERENCE;
+        var wanted = new ImageReference(resolved(field).asString(""));
+        String present = Api.Image.of(view).reference();
+        if (present.isEmpty()) {
+            refuse(field, view.path(field));
+        } else if (!new ImageReference(present).registry().equals(wanted.registry())) {
+            body.remove(Api.PullImageRequest.LOGIN); // it is never sent to another registry
+        }
+        manifest.fields().propertyNames().forEach(each -> body.set(each, resolved(each)));
+        var moved = new PlannedChange.FieldDiff(
+                field, view.path(field), shown(field, manifest.fields().path(field)));
+        return change(
+                new PlannedChange.Pull(view, body),
+                present.equals(wanted.text()) ? List.of() : List.of(moved),
+                List.of());
+    }
+
+    /** Turns an unchanged cluster whose image is in a registry into a request that pulls that image again. */
+    PlannedChange pullingAgain(PlannedChange unchanged, JsonNode view) {
+        String field = Api.UpdateClusterRequest.IMAGE;
+        boolean pulls = manifest.kind() == DeclaredKind.CLUSTER
+                && Api.Cluster.of(view).elastic().cloud().isEmpty()
+                && inventory.isInRegistry(resolved(field).asString(""));
+        if (!pulls) {
+            return unchanged;
+        }
+        ObjectNode body = Json.object();
+        Stream.of(field, Api.UpdateClusterRequest.LOGIN, Api.UpdateClusterRequest.ROLLOUT)
+                .filter(manifest.fields()::has)
+                .forEach(each -> body.set(each, resolved(each)));
+        return unchanged.with(new PlannedChange.Pull(view, body), List.of());
+    }
+
+    private PlannedChange patch(JsonNode view, boolean resend) {
         ObjectNode patch = Json.object();
         List<PlannedChange.FieldDiff> diffs = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
@@ -88,6 +134,7 @@ record ResourceDiffer(
             } else if (updatable && (readable || differs || resend || isComparedByMaster(field))) {
                 JsonNode from = actual.orElseGet(MissingNode::getInstance);
                 patch.set(field, withRemovals(field, from));
+                unsetKeys(field, from).forEach(key -> skipped.add(field + "." + key));
                 if (differs || !readable) {
                     JsonNode to = manifest.fields().path(field);
                     diffs.add(new PlannedChange.FieldDiff(
@@ -146,18 +193,36 @@ record ResourceDiffer(
 
     /** A declared map is the whole map, but a patch removes only the keys that it sets to null. */
     private JsonNode withRemovals(String field, JsonNode actual) {
-        JsonNode value = resolved(field);
+        JsonNode declared = manifest.fields().path(field);
+        JsonNode value = resolved(
+                field,
+                declared instanceof ObjectNode map ? map.deepCopy().without(unsetKeys(field, actual)) : declared);
         if (value instanceof ObjectNode map && fieldSchema(field).isMap()) {
             Stream<String> keys =
                     actual.isArray() ? actual.valueStream().map(JsonNode::asString) : actual.propertyNames().stream();
-            keys.filter(key -> !map.has(key)).forEach(map::putNull);
+            keys.filter(key -> !declared.has(key)).forEach(map::putNull);
         }
         return value;
     }
 
+    /** Returns the existing keys of a sealed map that keep their values, because they come from unset variables. */
+    private List<String> unsetKeys(String field, JsonNode actual) {
+        return FieldRules.isSealed(field)
+                ? actual.valueStream()
+                        .map(JsonNode::asString)
+                        .filter(key ->
+                                external.isUnset(manifest.fields().path(field).path(key)))
+                        .toList()
+                : List.of();
+    }
+
     private JsonNode resolved(String field) {
+        return resolved(field, manifest.fields().path(field));
+    }
+
+    private JsonNode resolved(String field, JsonNode declared) {
         try {
-            return external.resolve(manifest.fields().path(field));
+            return external.resolve(declared);
         } catch (CliException e) {
             throw new CliException(e.exit(), "'%s': %s".formatted(field, e.getMessage()));
         }

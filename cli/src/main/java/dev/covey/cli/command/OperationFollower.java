@@ -5,14 +5,12 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.json.JsonSource;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.OperationLog;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.cluster.OperationSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Mixin;
 
@@ -25,8 +23,6 @@ public final class OperationFollower {
     @Mixin
     public WaitOptions waitOptions = new WaitOptions();
 
-    private final Set<String> begun = new HashSet<>();
-    private List<String> logged = List.of();
     private Duration restartTimeout = Duration.ZERO;
     private boolean replacesLocalMaster;
     private String result = "";
@@ -45,13 +41,14 @@ public final class OperationFollower {
             output.done(operation, "Operation " + id + " has started.");
             return;
         }
-        logged = lines(operation.status());
+
         if (operation.type().equals(OperationSpec.MASTER_SWAP)) {
             tolerateRestarts(SWAP_OUTAGE);
             replacesLocalMaster = globalOptions.usesLocalMaster();
         }
-        Api.Operation last =
-                restartTimeout.isZero() ? follow(globalOptions, id, clock) : poll(globalOptions, operation, clock);
+        Api.Operation last = restartTimeout.isZero()
+                ? follow(globalOptions, operation, clock)
+                : poll(globalOptions, operation, clock);
         if (output.isMachineReadable()) {
             output.document(last);
         }
@@ -59,10 +56,13 @@ public final class OperationFollower {
         result = CellFormatter.text(status.result());
         String state = CellFormatter.text(status.state());
         if (!state.equals("Succeeded")) {
+            // An operation that follows a version's roll-out would only report the same outcome again.
+            boolean followsVersion =
+                    last.parameters().has("cluster") && last.parameters().has("version");
+            String advice = followsVersion ? "" : " To try again, run 'covey operation retry %s'.".formatted(id);
             throw new CliException(
                     ExitCode.FAILED,
-                    "%s: %s To try again, run 'covey operation retry %s'."
-                            .formatted(state, result.matches("(?s).*[^.!?]") ? result + "." : result, id));
+                    "%s: %s%s".formatted(state, result.matches("(?s).*[^.!?]") ? result + "." : result, advice));
         }
     }
 
@@ -79,19 +79,22 @@ public final class OperationFollower {
         return result;
     }
 
-    private Api.Operation follow(GlobalOptions globalOptions, String id, InstantSource clock) {
+    private Api.Operation follow(GlobalOptions globalOptions, Api.Operation started, InstantSource clock) {
+        String id = started.id();
+        OperationLog log = new OperationLog(started.status());
         return waitOptions.awaitFirst(
                 globalOptions,
                 clock,
                 "operations",
                 Api.Operation::of,
-                item -> item.id().equals(id) && ended(globalOptions.output(), item),
+                item -> item.id().equals(id) && ended(globalOptions.output(), log, item),
                 stillRunning(id));
     }
 
     private Api.Operation poll(GlobalOptions options, Api.Operation started, InstantSource clock) {
         String id = started.id();
         Api.Operation operation = started;
+        OperationLog log = new OperationLog(started.status());
         Instant answered = clock.instant();
         Instant end = answered.plus(ApiRequests.parseDuration(waitOptions.timeout));
         while (clock.instant().isBefore(end)) {
@@ -100,7 +103,7 @@ public final class OperationFollower {
             }
             try {
                 operation = Api.Operation.of(options.client().get(ApiRequests.of("operations", id)));
-                if (ended(options.output(), operation)) {
+                if (ended(options.output(), log, operation)) {
                     return operation;
                 }
                 answered = clock.instant();
@@ -128,46 +131,12 @@ public final class OperationFollower {
                 .formatted(waitOptions.timeout, id);
     }
 
-    private boolean ended(OutputPrinter output, Api.Operation operation) {
+    private static boolean ended(OutputPrinter output, OperationLog log, Api.Operation operation) {
         Api.Operation.Status status = operation.status();
         if (status.attempt() < operation.attempt()) {
             return false; // status of the previous attempt
         }
-        for (Api.Operation.Status.Stage stage : status.stages()) {
-            String name = CellFormatter.text(stage.name());
-            if (!stage.state().equals("Pending") && begun.add(name)) {
-                output.note(name);
-            }
-        }
-        log(output, status);
-        return switch (status.state()) {
-            case "Succeeded", "Failed", "Cancelled" -> true;
-            default -> false;
-        };
-    }
-
-    /** Prints new log lines, except the result, which is printed at the end. */
-    private void log(OutputPrinter output, Api.Operation.Status status) {
-        String outcome = CellFormatter.text(status.result());
-        List<String> log = lines(status);
-        for (String line : log.subList(known(log), log.size())) {
-            if (!line.equals(outcome)) {
-                output.note("  " + line);
-            }
-        }
-        logged = log;
-    }
-
-    /** Returns how many leading lines were already printed. Masters keep only the tail of the log. */
-    private int known(List<String> log) {
-        int many = Math.min(logged.size(), log.size());
-        while (!logged.subList(logged.size() - many, logged.size()).equals(log.subList(0, many))) {
-            many--;
-        }
-        return many;
-    }
-
-    private static List<String> lines(Api.Operation.Status status) {
-        return CellFormatter.texts(status.log());
+        log.news(status).forEach(output::note);
+        return OperationLog.hasEnded(status);
     }
 }

@@ -33,7 +33,7 @@ final class TypedJsonTest {
             "files of the program or the machine", "ApiTarget GlobalOptions KindDescriptionReader LoginContexts",
             "the further members of a refusal", "ProblemDetails",
             "the events of an instance's output", "InstanceOutputPrinter",
-            "the parameters of an operation, which are a map", "OperationCommands",
+            "the parameters of an operation, which are a map", "OperationCommands OperationFollower",
             "its own document", "PlanText");
 
     /** The classes that write JSON which is no request, by what they write. */

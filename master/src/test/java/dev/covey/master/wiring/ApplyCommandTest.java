@@ -48,6 +48,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Runs {@code covey apply} and {@code covey export} against the API of an in-memory cluster. */
@@ -141,6 +143,9 @@ final class ApplyCommandTest {
         Ended covey(InstantSource clock, String... words) {
             List<String> all = new ArrayList<>(List.of(words));
             all.add(all.contains("--") ? all.indexOf("--") : all.size(), "--data-dir=" + data);
+            if (all.getFirst().equals("apply")) {
+                all.add("--no-wait"); // no controller runs here
+            }
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
             int exit = CliFactory.commandLine("test", CliFactory.commands(clock, words), words)
@@ -271,13 +276,12 @@ final class ApplyCommandTest {
                 - {kind: settings, electionTimeoutMillis: 3000}
                 """;
         assertThat(apply(changed).succeeded()).contains("0 created, 9 updated");
-        assertThat(withoutWrite(changed).succeeded()).contains("9 unchanged", "not compared: environment");
+        assertThat(withoutWrite(changed).succeeded()).contains("9 unchanged").doesNotContain("not compared");
         assertThat(cluster.get("users/no").has("expiresAt")).isFalse();
         assertThat(cluster.get("users/no").path("routes")).hasSize(2);
         assertThat(cluster.get("instances/blog").path("environment")).hasToString("[\"OTHER\"]");
         long before = cluster.revision();
-        apply("{kind: instance, name: blog, environment: {OTHER: y}}", "--resend")
-                .succeeded();
+        apply("{kind: instance, name: blog, environment: {OTHER: y}}").succeeded();
         assertThat(cluster.revision()).isGreaterThan(before);
         cluster.client().delete("/v1/clusters/self/instances/blog?destroyData=true");
         withoutWrite("{kind: repository, name: vault, instances: [blog]}").succeeded();
@@ -436,7 +440,7 @@ final class ApplyCommandTest {
                 new OutputPrinter(OutputFormat.TABLE, ignored, ignored),
                 new ManifestApplier.ApplyOptions(false, false, Map.of("NOTE", "mine"), Long::parseLong));
         cluster.client().patch("/v1/clusters/self/users/ben", Map.of("note", "theirs"));
-        assertThatThrownBy(() -> applier.apply(InstantSource.system(), Duration.ZERO, Optional::empty, _ -> {}))
+        assertThatThrownBy(() -> applier.apply(InstantSource.system(), Duration.ZERO, true, Optional::empty, _ -> {}))
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining("Made 0 of 1 changes");
         assertThat(cluster.get("users/ben").path("note").asString()).isEqualTo("theirs");
@@ -477,5 +481,22 @@ final class ApplyCommandTest {
                 .contains("2 unchanged");
         Ended late = apply("{kind: image, name: app, reference: docker.io/library/nginx}", "--timeout", "0s");
         assertThat(late.exit()).as(late.err()).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kind: instance", "kind: cluster, port: 80"})
+    void theMasterComparesSealedValuesWithoutRevealingThem(String kind) throws IOException {
+        String yaml =
+                "{%s, name: app, image: web, environment: {A: same, B: old-value}, userData: old-data}".formatted(kind);
+        apply(yaml).succeeded();
+        assertThat(withoutWrite(yaml).succeeded()).contains("1 unchanged");
+        String changed = yaml.replace("old-value", "new-value");
+        assertThat(withoutWrite(changed, "--plan").succeeded())
+                .contains("environment.B", "1 to update")
+                .doesNotContain("environment.A", "userData", "-value");
+        assertThat(apply(changed.replace("same", "{fromEnv: COVEY_TEST_UNSET}")).succeeded())
+                .contains("1 updated", "not compared: environment.A");
+        assertThat(withoutWrite(changed).succeeded()).contains("1 unchanged");
+        assertThat(apply(changed.replace("old-data", "new-data")).succeeded()).contains("1 updated");
     }
 }

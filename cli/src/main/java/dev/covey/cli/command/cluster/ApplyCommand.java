@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
             "Creates and updates resources from YAML files.",
             "Each document has a kind, a name and the fields of the API's create and update requests."
                     + " Fields that a document leaves out keep their values.",
+            "It pulls images, rolls out changes, and fails unless the instances and clusters then run.",
             "Write a secret as {fromEnv: NAME} or {fromFile: PATH}."
         })
 public final class ApplyCommand implements Runnable {
@@ -44,14 +45,20 @@ public final class ApplyCommand implements Runnable {
 
     @Option(
             names = "--resend",
-            description = "Also update the fields that cannot be compared, such as environment values and user data.")
+            description = "Also update the fields that cannot be compared, such as a webhook's URL.")
     boolean resend;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "Maximum time to wait for each image or pool, such as 10m. Defaults to 1h.")
+            description =
+                    "Maximum time to wait for each image, pool, instance or roll-out, such as 10m. Defaults to 1h.")
     String timeout = "1h";
+
+    @Option(
+            names = "--no-wait",
+            description = "Do not wait for instances and roll-outs, and restart no instance. Images are still awaited.")
+    boolean noWait;
 
     @Mixin
     ConfirmOption confirm = new ConfirmOption();
@@ -75,7 +82,7 @@ public final class ApplyCommand implements Runnable {
             applier.printPlan();
         } else {
             applier.confirm(confirm::ask);
-            applier.apply(clock, maxWait, SshLogin::find, losses -> confirm.askToDestroy(options, losses));
+            applier.apply(clock, maxWait, !noWait, SshLogin::find, losses -> confirm.askToDestroy(options, losses));
         }
     }
 }

@@ -94,7 +94,11 @@ public final class ClusterCommands {
             @Mixin OperationFollower follow,
             @Mixin ElasticOptions elastic,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.") String name,
-            @Option(names = "--image", required = true, paramLabel = "IMAGE", description = "Image for the instances.")
+            @Option(
+                            names = "--image",
+                            required = true,
+                            paramLabel = "IMAGE",
+                            description = "Name of an image, or a reference to a registry such as nginx:stable.")
                     String image,
             @Option(names = "--cloud", paramLabel = "CLOUD", description = "Cloud to run in. Defaults to your workers.")
                     @Nullable
@@ -110,7 +114,7 @@ public final class ClusterCommands {
                 .image(image)
                 .cloud(cloud)
                 .command(command);
-        follow.await(options, options.client().post(ApiClient.CLUSTERS, body), clock);
+        awaitRollout(options, follow, options.client().post(ApiClient.CLUSTERS, body));
     }
 
     @Command(
@@ -126,7 +130,8 @@ public final class ClusterCommands {
             @Option(
                             names = "--image",
                             paramLabel = "IMAGE",
-                            description = "Image for the new instances. Defaults to the configured" + " image.")
+                            description =
+                                    "Name of an image, or a reference to pull from a registry. Defaults to the present image.")
                     @Nullable
                     String image,
             @Option(names = "--lazy", description = "Keep existing instances; only new ones use the new image.")
@@ -151,9 +156,62 @@ public final class ClusterCommands {
         }
         body.editRolloutOverride().mode(lazy ? "lazy" : "rolling").canary(canary);
         ApiClient client = options.client();
-        ApiReply answer = client.patch(client.cluster(cluster), body);
+        awaitRollout(options, follow, client.patch(client.cluster(cluster), body));
+    }
+
+    @Command(
+            name = "rollback",
+            description =
+                    "Rolls out an earlier version of an elastic cluster again. Secrets keep their present values, and the release command does not run.")
+    void rollback(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @ApiField("version")
+                    @Option(
+                            names = "--to",
+                            paramLabel = "VERSION",
+                            description =
+                                    "A number from 'covey cluster history'. Defaults to the last healthy version before this one.")
+                    @Nullable
+                    Integer version) {
+        ApiClient client = options.client();
+        awaitRollout(
+                options,
+                follow,
+                client.post(client.cluster(cluster) + ":rollback", new Api.RollbackRequest().version(version)));
+    }
+
+    @Command(name = "history", description = "Lists the kept versions of an elastic cluster.")
+    void history(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
+        Api.Cluster found = Api.Cluster.of(options.client().get(options.client().cluster(cluster)));
+        if (!found.hasElastic()) {
+            throw new CliException(ExitCode.CONFLICT, "This cluster is not elastic.");
+        }
+        TextTable<Api.Version> table = new TextTable<>(
+                Api.Version::of,
+                version -> new TableRow()
+                        .text("VERSION", version.numberJson())
+                        .text("CREATED", CellFormatter.time(version.createdAt()))
+                        .text("STATE", version.state())
+                        .text("IMAGE", version.image())
+                        .text("DIGEST", "%.12s".formatted(version.digest()))
+                        .text(
+                                "CHANGES",
+                                version.hasRollbackTo()
+                                        ? "rollback to " + version.rollbackTo()
+                                        : String.join(", ", CellFormatter.texts(version.changes()))));
+        options.output().list(OutputPrinter.items(found.elastic().versionsJson()), table, "It has no version yet.");
+    }
+
+    private void awaitRollout(GlobalOptions options, OperationFollower follow, ApiReply answer) {
         if (Api.Operation.of(answer).hasAttempt()) {
             follow.await(options, answer, clock);
+            if (!follow.result().isEmpty()) {
+                options.output().note(follow.result());
+            }
         } else {
             options.output().done(answer, "There is nothing to replace.");
         }

@@ -3,6 +3,7 @@ package dev.covey.cli.command.elastic;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.output.ResourceColumns;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.ValueFormat;
 import java.util.List;
 
 /** Chooses what {@code covey cluster show} prints. An elastic cluster has little in common with one made of nodes. */
@@ -76,7 +77,10 @@ public final class ClusterSummary {
                                 + "[, {current:/outdated}][, {leaving:leaving/}][: {why}]"),
                 Column.of("Runs in", "elastic.cloudName").orElse("your workers"),
                 Column.of("Image", "elastic.imageName"),
+                Column.of("Version", "elastic.version"),
                 Column.of("Flavor", "elastic.flavorName"),
+                Column.of("CPUs", "elastic.cpuMillis", ValueFormat.CORES),
+                Column.of("Memory", "elastic.memoryBytes", ValueFormat.CAPACITY),
                 Column.text("Command", "{elastic.command:words}"),
                 Column.of("Environment", "elastic.environment"),
                 Column.of("Secrets", "elastic.secrets"),

@@ -31,6 +31,13 @@ final class ElasticOptions {
     @Option(names = "--unset-env", paramLabel = "NAME", description = "Remove an environment variable.")
     List<String> unset = new ArrayList<>();
 
+    @Option(
+            names = "--login",
+            paramLabel = "SECRET",
+            description = "Secret with the user name and password for the registry in --image. Later pulls use it too.")
+    @Nullable
+    String login;
+
     @ApiField("labels")
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label to set; KEY- removes one. Repeatable.")
     List<String> labels = new ArrayList<>();
@@ -45,7 +52,8 @@ final class ElasticOptions {
     /** Returns a request with the options that were given. */
     Api.UpdateClusterRequest body(GlobalOptions global) {
         Api.UpdateClusterRequest body = Api.UpdateClusterRequest.of(derived.body(Objects.requireNonNull(mixin), global))
-                .environment(environment);
+                .environment(environment)
+                .login(login);
         unset.forEach(variable -> body.editEnvironment().putNull(variable));
         labels.forEach(label -> SettingOptions.putLabel(body.editLabels(), label));
         secrets.addTo(body::editSecrets);

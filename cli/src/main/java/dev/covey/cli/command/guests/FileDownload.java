@@ -2,6 +2,7 @@ package dev.covey.cli.command.guests;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.disk.DurableFiles;

@@ -2,6 +2,7 @@ package dev.covey.cli.command.guests;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
@@ -9,6 +10,7 @@ import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.InstanceProgress;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
@@ -141,7 +143,7 @@ public final class InstanceCommands {
             @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.") String name) {
         String path = ApiRequests.of(ALL, name);
-        if (InstanceWaiter.hasExited(Api.Instance.of(globalOptions.client().get(path)))) {
+        if (InstanceProgress.hasExited(Api.Instance.of(globalOptions.client().get(path)))) {
             // Only a stop makes its worker forget that it has exited.
             new InstanceWaiter(globalOptions, waitOptions, clock)
                     .await(

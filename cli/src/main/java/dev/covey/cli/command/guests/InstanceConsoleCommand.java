@@ -4,6 +4,7 @@ import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.UserTerminal;

@@ -7,9 +7,9 @@ import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.json.JsonSource;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.InstanceProgress;
 import dev.covey.model.ShellWords;
 import java.time.InstantSource;
-import java.util.Locale;
 import java.util.function.Predicate;
 
 /** Waits until a worker has applied a change to an instance, and prints the outcome. */
@@ -46,17 +46,18 @@ record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSou
                 "instances",
                 Api.Instance::of,
                 item -> item.id().equals(changed.id())
-                        && (isStuck(item, changed) || (isSettled(item, changed) && condition.test(item))),
+                        && (InstanceProgress.isStuck(item, changed)
+                                || (InstanceProgress.isSettled(item, changed) && condition.test(item))),
                 "Timed out waiting for instance '%s'. See 'covey instance list'.".formatted(name));
-        if (isStuck(now, changed)) {
+        if (InstanceProgress.isStuck(now, changed)) {
             throw new CliException(
                     ExitCode.FAILED,
                     "Instance '%s' is %s. %s%s"
                             .formatted(
                                     name,
-                                    state(now),
+                                    InstanceProgress.state(now),
                                     CellFormatter.text(now.status().why()),
-                                    state(now).equals("unreachable") ? SAVED : ""));
+                                    InstanceProgress.state(now).equals("unreachable") ? SAVED : ""));
         }
         return now;
     }
@@ -74,7 +75,7 @@ record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSou
                         "Instance '%s' is %s on '%s'.%s"
                                 .formatted(
                                         name,
-                                        state(instance),
+                                        InstanceProgress.state(instance),
                                         CellFormatter.text(instance.status().nodeName()),
                                         pending));
     }
@@ -82,36 +83,5 @@ record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSou
     /** Returns the settings that take effect at the next start; empty for none. */
     static String afterRestart(Api.Instance instance) {
         return CellFormatter.text(instance.status().applied().afterRestart()).replace(",", ", ");
-    }
-
-    /** Returns whether it should run, but has exited under its restart policy. */
-    static boolean hasExited(Api.Instance instance) {
-        return instance.running()
-                && state(instance).equals("stopped")
-                && !instance.status().why().isEmpty();
-    }
-
-    static String state(Api.Instance instance) {
-        return CellFormatter.text(instance.status().state()).toLowerCase(Locale.ROOT);
-    }
-
-    /** A status that names no generation counts as current. */
-    private static boolean isCurrent(Api.Instance item, Api.Instance changed) {
-        return item.status().applied().generationJson().asLong(Long.MAX_VALUE) >= changed.generation();
-    }
-
-    private static boolean isSettled(Api.Instance item, Api.Instance changed) {
-        String wanted = item.running() ? "running" : "stopped";
-        boolean applying = state(item).equals("running")
-                && !item.status().why().isEmpty()
-                && item.status().hasApplied();
-        return isCurrent(item, changed) && !applying && (state(item).equals(wanted) || hasExited(item));
-    }
-
-    private static boolean isStuck(Api.Instance item, Api.Instance changed) {
-        boolean nowhere = item.status().node().isEmpty() && !item.status().why().isEmpty();
-        return state(item).equals("unreachable")
-                || state(item).equals("blocked")
-                || ((nowhere || state(item).equals("failed")) && isCurrent(item, changed));
     }
 }

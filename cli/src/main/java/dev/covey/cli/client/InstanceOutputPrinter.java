@@ -1,8 +1,5 @@
-package dev.covey.cli.command.guests;
+package dev.covey.cli.client;
 
-import dev.covey.cli.client.CliException;
-import dev.covey.cli.client.EventStreamReader;
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import java.io.IOException;
 import java.io.InputStream;
