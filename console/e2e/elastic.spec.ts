@@ -18,6 +18,7 @@ const PAGES = [
   "/elastic/shop",
   "/elastic/shop?tab=domains",
   "/elastic/shop?tab=logs",
+  "/elastic/shop?tab=versions",
   "/elastic/shop?tab=rollouts",
   "/elastic?dialog=new-elastic",
   "/clusters/self/images",

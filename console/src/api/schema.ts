@@ -537,9 +537,13 @@ export interface CreateClusterRequest {
   name?: string | null;
   labels?: Record<string, string | null>;
   provider?: string | null;
+  login?: string | null;
   cloud?: string;
   image?: string;
   flavor?: string;
+  cpuMillis?: number;
+  memoryBytes?: number;
+  diskBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -627,7 +631,7 @@ export interface CreateImageRequest {
   name: string;
   digest: string;
   bytes: number;
-  layout: "archive" | "root" | "qcow2" | "raw" | "iso";
+  layout: "archive" | "layers" | "root" | "qcow2" | "raw" | "iso";
 }
 
 export interface CreateInboundRequest {
@@ -928,6 +932,12 @@ export interface Elastic {
   environment: string[];
   secrets: Record<string, string>;
   zone: string;
+  login: string;
+  cpuMillis: number | null;
+  memoryBytes: number | null;
+  diskBytes: number | null;
+  version: number;
+  versions: Version[];
   shutdownSeconds: number;
   minSize: number;
   maxSize: number;
@@ -1229,8 +1239,11 @@ export interface Image {
   revision: number;
   digest: string;
   bytes: number;
-  layout: "archive" | "root" | "qcow2" | "raw" | "iso";
+  layout: "archive" | "layers" | "root" | "qcow2" | "raw" | "iso";
   complete: boolean;
+  reference: string;
+  login: string;
+  managed: boolean;
 }
 
 export interface ImageList {
@@ -2133,6 +2146,10 @@ export interface RetryOperationRequest {
   } | null;
 }
 
+export interface RollbackRequest {
+  version?: number | null;
+}
+
 export interface Room {
   instances: number;
 }
@@ -2305,6 +2322,9 @@ export interface SimulateScalingRequest {
   cloud?: string;
   image?: string;
   flavor?: string;
+  cpuMillis?: number;
+  memoryBytes?: number;
+  diskBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -2571,9 +2591,13 @@ export interface UpdateClusterRequest {
   name?: string | null;
   labels?: Record<string, string | null>;
   provider?: string | null;
+  login?: string | null;
   cloud?: string;
   image?: string;
   flavor?: string;
+  cpuMillis?: number;
+  memoryBytes?: number;
+  diskBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -2963,6 +2987,17 @@ export interface UserStatus {
   state: "active" | "disabled" | "limited" | "expired" | "onHold";
   since: string;
   nextResetAt?: string;
+}
+
+export interface Version {
+  number: number;
+  createdAt: string;
+  state: "Pending" | "Current" | "Replaced" | "Skipped" | "Failed";
+  image: string;
+  digest: string;
+  changes: string[];
+  rollbackTo: number | null;
+  why: string;
 }
 
 export interface Volume {
@@ -4434,6 +4469,13 @@ export interface Paths {
   "/v1/clusters/{name}/{id}:simulate": {
     POST: { body: SimulateScalingRequest; answer: Simulation };
   };
+  "/v1/clusters/{name}/{id}:rollback": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RollbackRequest;
+      answer: Cluster | Operation;
+    };
+  };
   "/v1/clusters/{name}/{id}/history": {
     GET: { query: { seconds?: number }; answer: ElasticMetrics };
   };
@@ -4651,6 +4693,7 @@ export interface Requests {
   SaveInstancesRequest: SaveInstancesRequest;
   BackupFileRequest: BackupFileRequest;
   SimulateScalingRequest: SimulateScalingRequest;
+  RollbackRequest: RollbackRequest;
   AddDomainRequest: AddDomainRequest;
   UpdateDomainRequest: UpdateDomainRequest;
   CreateCloudRequest: CreateCloudRequest;
@@ -4674,15 +4717,35 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       description: "workers or openstack. Default: openstack if a cloud is named.",
     },
+    "login": {
+      type: "string",
+      description: "The secret with the user name and password for the image's registry; empty for anonymous access. Default: the login of the present image, if that is from the same registry.",
+    },
     "cloud": {
       type: "string",
       default: "",
       description: "Name or id of the cloud to run in; empty for the cluster's own workers.",
     },
-    "image": {"type":"string","description":"The image of each instance, by name or id."},
+    "image": {
+      type: "string",
+      description: "The image of each instance, by name or id, or as a reference to a registry such as nginx:stable.",
+    },
     "flavor": {
       type: "string",
-      description: "The flavor (processors, memory and disk) of each instance, by name or id.",
+      default: "",
+      description: "A named size of each instance; empty for none. The processors, memory and disk override parts of it.",
+    },
+    "cpuMillis": {
+      type: "integer",
+      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+    },
+    "memoryBytes": {
+      type: "integer",
+      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+    },
+    "diskBytes": {
+      type: "integer",
+      description: "What each instance may write. Without a flavor there is no limit. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -5041,14 +5104,33 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       description: "workers or openstack. Default: openstack if a cloud is named.",
     },
+    "login": {
+      type: "string",
+      description: "The secret with the user name and password for the image's registry; empty for anonymous access. Default: the login of the present image, if that is from the same registry.",
+    },
     "cloud": {
       type: "string",
       description: "Name or id of the cloud to run in; empty for the cluster's own workers.",
     },
-    "image": {"type":"string","description":"The image of each instance, by name or id."},
+    "image": {
+      type: "string",
+      description: "The image of each instance, by name or id, or as a reference to a registry such as nginx:stable.",
+    },
     "flavor": {
       type: "string",
-      description: "The flavor (processors, memory and disk) of each instance, by name or id.",
+      description: "A named size of each instance; empty for none. The processors, memory and disk override parts of it.",
+    },
+    "cpuMillis": {
+      type: "integer",
+      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+    },
+    "memoryBytes": {
+      type: "integer",
+      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+    },
+    "diskBytes": {
+      type: "integer",
+      description: "What each instance may write. Without a flavor there is no limit. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -6784,7 +6866,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "layout": {
       type: "string",
       required: true,
-      enum: ["archive","root","qcow2","raw","iso"],
+      enum: ["archive","layers","root","qcow2","raw","iso"],
       description: "The format of the content.",
     },
   },
@@ -7449,10 +7531,25 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       description: "Name or id of the cloud to run in; empty for the cluster's own workers.",
     },
-    "image": {"type":"string","description":"The image of each instance, by name or id."},
+    "image": {
+      type: "string",
+      description: "The image of each instance, by name or id, or as a reference to a registry such as nginx:stable.",
+    },
     "flavor": {
       type: "string",
-      description: "The flavor (processors, memory and disk) of each instance, by name or id.",
+      description: "A named size of each instance; empty for none. The processors, memory and disk override parts of it.",
+    },
+    "cpuMillis": {
+      type: "integer",
+      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+    },
+    "memoryBytes": {
+      type: "integer",
+      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+    },
+    "diskBytes": {
+      type: "integer",
+      description: "What each instance may write. Without a flavor there is no limit. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -7702,6 +7799,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "masquerade": {"type":"string","description":"The site that these inbounds masquerade as."},
     "blockTorrents": {"type":"boolean","description":"Whether these inbounds block BitTorrent."},
+  },
+  RollbackRequest: {
+    "version": {
+      type: "integer",
+      description: "A kept version. Default: the last healthy one before the current version.",
+    },
   },
   AddDomainRequest: {
     "name": {

@@ -1,6 +1,8 @@
-import { newRequestId, sender } from "~/api/client";
+import { call, newRequestId, sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
+import type { Operation } from "~/api/types/work";
+import { hasEnded } from "~/pages/operations/words";
 import { warn } from "~/ui/toasts";
 import { AcmeTerms } from "./CertificateFields";
 import { DNS_NAME } from "./dnsName";
@@ -34,11 +36,21 @@ export function DnsNameFields() {
 }
 
 /** Adds the name as a domain of the new cluster, which stays if that is refused. */
-export async function orderCertificate(cluster: string, name: string): Promise<void> {
+export async function orderCertificate(creation: Operation, name: string): Promise<void> {
+  const cluster = creation.parameters["cluster"] ?? "";
   const add = sender("POST", apiPath("/v1/clusters/{name}/{id}/domains", "linked", cluster));
   try {
+    await pulled(creation);
     await add({ name, agree: true }, newRequestId());
   } catch (refusal) {
     warn(`${name} gets no certificate`, asProblem(refusal).detail);
+  }
+}
+
+/** A cluster that names a registry exists only when its image has been pulled. */
+async function pulled(operation: Operation): Promise<void> {
+  if ("pull" in operation.parameters && !hasEnded(operation)) {
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+    await pulled(await call(apiPath("operations/{operation}", operation.id)));
   }
 }

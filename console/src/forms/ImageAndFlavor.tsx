@@ -1,36 +1,63 @@
+import { useState } from "react";
 import { asProblem } from "~/api/problem";
+import { useItems } from "~/live/hooks";
 import { FieldRow } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
+import { Switch } from "~/ui/Switch";
+import { SIZE, THOUSANDTHS } from "./codecs";
 import { useElasticFields } from "./elastic";
+import { RegistryLogin } from "./RegistryLogin";
 import { useOffer } from "./useOffer";
 import { useRoom } from "./useRoom";
 
-/** The image and flavor fields of an elastic cluster, side by side. */
+/** The image and the size of an elastic cluster's instances. */
 export function ImageAndFlavor() {
   const { form, cloud } = useElasticFields();
+  const onWorkers = cloud === "";
   const { images, flavors, error } = useOffer(cloud);
-  const room = useRoom(cloud === "" ? form.values.flavor : "");
+  const stored = useItems("images").items;
+  const room = useRoom(onWorkers ? form.values.flavor : "");
+  const [pulls, setPulls] = useState(form.values.image === "");
   if (error) {
     return <Notice tone="bad">{asProblem(error).detail}</Notice>;
   }
+  function choosePull(next: boolean) {
+    setPulls(next);
+    form.set("image", stored.find(({ id }) => next && id === form.values.image)?.reference ?? "");
+  }
   return (
-    <FieldRow>
-      <form.Select name="image" label="Image" placeholder="Choose one" choices={images} />
+    <>
+      {onWorkers ? (
+        <Switch label="Pull from a registry" checked={pulls} onChange={choosePull} />
+      ) : null}
+      {onWorkers && pulls ? (
+        <FieldRow>
+          <form.Text
+            name="image"
+            label="Image"
+            optional={false}
+            placeholder="nginx:stable"
+            autoCapitalize="none"
+          />
+          <RegistryLogin />
+        </FieldRow>
+      ) : (
+        <form.Select name="image" label="Image" placeholder="Choose one" choices={images} />
+      )}
       <form.Select
         name="flavor"
         label="Flavor"
         hint={room}
         placeholder="Choose one"
+        none={onWorkers ? "None" : undefined}
         choices={flavors}
       />
-    </FieldRow>
+      {onWorkers && form.values.flavor === "" ? (
+        <FieldRow>
+          <form.Text name="cpuMillis" label="Processors" as={THOUSANDTHS} placeholder="1" />
+          <form.Text name="memoryBytes" label="Memory" as={SIZE} placeholder="512 MiB" />
+        </FieldRow>
+      ) : null}
+    </>
   );
-}
-
-/** Why no instance can be created yet. */
-export function missing(image: boolean, flavor: boolean): string | undefined {
-  if (!image) {
-    return "There is no image yet: get one under Images.";
-  }
-  return flavor ? undefined : "There is no flavor yet: make one under Flavors.";
 }

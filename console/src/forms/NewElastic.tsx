@@ -9,7 +9,7 @@ import { BastionFields } from "./BastionFields";
 import { PERCENT, PORT, zeroAsEmpty } from "./codecs";
 import { DnsNameFields, orderCertificate } from "./DnsNameFields";
 import { FormDialog } from "./FormDialog";
-import { ImageAndFlavor, missing } from "./ImageAndFlavor";
+import { ImageAndFlavor } from "./ImageAndFlavor";
 import { LifecycleFields } from "./LifecycleFields";
 import { PrivilegeFields } from "./PrivilegeFields";
 import { SecretFields } from "./SecretFields";
@@ -33,9 +33,9 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
   );
   const { cloud, dnsName, certificate } = form.values;
   const onWorkers = cloud === "";
-  const action = useOperation(sender("POST", apiPath("/v1/clusters")), ({ parameters }) => {
+  const action = useOperation(sender("POST", apiPath("/v1/clusters")), (operation) => {
     if (certificate && dnsName.includes(".")) {
-      void orderCertificate(parameters["cluster"] ?? "", dnsName);
+      void orderCertificate(operation, dnsName);
     }
   });
 
@@ -60,7 +60,7 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
       submit="Create cluster"
       form={form}
       action={action}
-      reason={onWorkers ? missing(image !== "", flavor !== "") : undefined}
+
       onClose={onClose}
     >
       <form.Text name="name" label="Name" placeholder="web" />

@@ -16,7 +16,6 @@ import { More } from "~/ui/More";
 import { AccessFields } from "./AccessFields";
 import { PORT } from "./codecs";
 import { FormDialog } from "./FormDialog";
-import { missing } from "./ImageAndFlavor";
 import { PORT_ERROR } from "./inbound";
 import { PlaceFields } from "./PlaceFields";
 import { PrivilegeFields } from "./PrivilegeFields";
@@ -46,7 +45,7 @@ export default function NewInstance({ onClose }: { onClose(): void }) {
       submit="Create instance"
       form={form}
       action={action}
-      reason={missing(image !== undefined, true)}
+      reason={image ? undefined : "There is no image yet: get one under Images."}
       onClose={onClose}
     >
       <form.Text name="name" label="Name" placeholder="blog" />

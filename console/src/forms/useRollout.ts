@@ -9,9 +9,14 @@ import { useAction } from "./useAction";
 
 /** Updates an elastic cluster and shows the rollout's progress if the change starts one. */
 export function useRollout(cluster: string, onClose: () => void) {
+  return useAction(sender("PATCH", clusterPath(cluster)), useShowRollout(onClose));
+}
+
+/** Returns a function that shows the rollout that a write has started, or else closes the form. */
+export function useShowRollout(onClose: () => void) {
   const { store } = useLive();
   const { show } = useDialog();
-  const done = useCallback(
+  return useCallback(
     (answer: Operation | Cluster) => {
       if ("attempt" in answer) {
         store.put("operations", answer);
@@ -22,5 +27,4 @@ export function useRollout(cluster: string, onClose: () => void) {
     },
     [store, show, onClose],
   );
-  return useAction(sender("PATCH", clusterPath(cluster)), done);
 }

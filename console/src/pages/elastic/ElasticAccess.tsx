@@ -4,6 +4,7 @@ import { Fact } from "~/ui/Facts";
 import { hostPort } from "~/ui/hostPort";
 import { State } from "~/ui/State";
 import { tableStyles as t } from "~/ui/Table";
+import { binary } from "~/util/bytes";
 import { type ElasticCluster, namesOf } from "./elastic";
 
 /** Shows what an elastic cluster runs and how to reach it. */
@@ -53,7 +54,13 @@ export function ElasticAccess({ cluster }: { cluster: ElasticCluster }) {
         </Fact>
       )}
       <Fact name="Image">{elastic.imageName}</Fact>
-      <Fact name="Flavor">{elastic.flavorName}</Fact>
+      {elastic.cpuMillis && elastic.memoryBytes ? (
+        <Fact name="Size">
+          {elastic.cpuMillis / 1000} CPU, {binary(elastic.memoryBytes)}
+        </Fact>
+      ) : (
+        <Fact name="Flavor">{elastic.flavorName}</Fact>
+      )}
       {stack === null ? null : (
         <Fact name="Stack">
           {stack.name}

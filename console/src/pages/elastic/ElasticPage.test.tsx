@@ -37,6 +37,24 @@ test("an elastic cluster is created with a network, a bastion and a scaling metr
   );
 });
 
+test("an image is deployed from a registry, and rolled back", async ({ page, enter, cluster }) => {
+  await enter(`${SHOP}?tab=versions`);
+  await open(page, "New image…");
+  await page.getByRole("switch", { name: "Pull from a registry" }).click();
+  await page.getByRole("textbox", { name: "Image" }).fill("shop:2");
+  await page.getByRole("button", { name: "Roll out" }).click();
+  await expect(dialogOf(page)).toContainText("shop:2 is image");
+  await cluster.advance(90_000);
+  await page.getByRole("button", { name: "Close" }).click();
+  const versions = page.getByRole("table", { name: "Versions of shop" });
+  await expect(versions.getByRole("row", { name: /^2/ })).toContainText(/Current.*shop:2/);
+  await versions.getByRole("button", { name: "Roll back…" }).click();
+  await dialogOf(page).getByRole("button", { name: "Roll back" }).click();
+  await expect(dialogOf(page)).toContainText("Wait for healthy instances");
+  await page.getByRole("button", { name: "Close" }).click();
+  await expect(versions.getByRole("row", { name: /^3/ })).toContainText(/web.*rollback to 1/);
+});
+
 test("rebalancing can be turned off", async ({ page, enter }) => {
   await enter(SHOP);
   await open(page, "Scaling…");

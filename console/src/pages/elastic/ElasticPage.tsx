@@ -29,11 +29,13 @@ import { ElasticInstances } from "./ElasticInstances";
 import { ElasticMenu } from "./ElasticMenu";
 import { RolloutList, RolloutProgress } from "./Rollouts";
 import { ScalingDecisions } from "./ScalingDecisions";
+import { VersionList } from "./Versions";
 
 const TABS = [
   { value: "", label: "Overview", Content: Overview },
   { value: "domains", label: "Domains", Content: Domains },
   { value: "logs", label: "Logs", Content: ClusterLog },
+  { value: "versions", label: "Versions", Content: VersionList },
   { value: "rollouts", label: "Roll-outs", Content: RolloutList },
 ] as const;
 

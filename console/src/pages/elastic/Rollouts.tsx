@@ -3,7 +3,7 @@ import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useItems } from "~/live/hooks";
 import { StageList } from "~/pages/operations/StageList";
-import { CLUSTER_ROLLOUT, hasEnded } from "~/pages/operations/words";
+import { CLUSTER_ROLLOUTS, hasEnded } from "~/pages/operations/words";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
 import { Empty } from "~/ui/Empty";
@@ -19,7 +19,8 @@ import type { ElasticCluster } from "./elastic";
 function useRollouts(cluster: string): Operation[] {
   return useItems("operations")
     .items.filter(
-      ({ type, parameters }) => type === CLUSTER_ROLLOUT && parameters["cluster"] === cluster,
+      ({ type, parameters }) =>
+        CLUSTER_ROLLOUTS.includes(type) && parameters["cluster"] === cluster,
     )
     .toSorted((a, b) => Date.parse(b.createdAt) - Date.parse(a.createdAt));
 }

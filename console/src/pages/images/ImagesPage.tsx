@@ -5,12 +5,13 @@ import type { BodyOf } from "~/api/operations";
 import { SELF, apiPath } from "~/api/paths";
 import type { Image } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
+import { RegistryLogin } from "~/forms/RegistryLogin";
 import { RemoveDialog } from "~/forms/RemoveDialog";
 import { useForm } from "~/forms/useForm";
 import { useOperation } from "~/forms/useOperation";
 import { type Closes, removeAction } from "~/kinds/kind";
 import { kindPages } from "~/kinds/kindPages";
-import { useList, useStreamed } from "~/live/useList";
+import { useStreamed } from "~/live/useList";
 import { IMAGE_TYPES } from "~/pages/instances/guest";
 import { Button } from "~/ui/Button";
 import { State } from "~/ui/State";
@@ -36,7 +37,10 @@ export const { List, Item } = kindPages<Image>({
         complete ? <State state="Ready" /> : <State state="Upload incomplete" tone="warn" />,
     },
   ],
-  facts: [{ name: "SHA-256", of: ({ digest }) => <code>{digest}</code> }],
+  facts: [
+    { name: "Pulled from", of: ({ reference }) => reference || "No registry" },
+    { name: "SHA-256", of: ({ digest }) => <code>{digest}</code> },
+  ],
   create: { label: "Get an image", form: PullImage },
   actions: [removeAction(RemoveImage)],
 });
@@ -70,9 +74,6 @@ function PullImage(props: Closes) {
   const action = useOperation(send, props.onClose);
   const { name, reference, checksum } = form.values;
   const download = /^https?:\/\//i.test(reference);
-  const logins = (useList(apiPath("secrets")).items ?? [])
-    .filter(({ user }) => user !== "")
-    .map(({ id, name, user }) => ({ value: id, label: name, hint: user }));
   const [uploading, setUploading] = useState(false);
   if (uploading) {
     return <UploadImage {...props} />;
@@ -106,13 +107,7 @@ function PullImage(props: Closes) {
           autoCapitalize="none"
         />
       ) : (
-        <form.Select
-          name="login"
-          label="Login"
-          hint="For a private registry: a secret with a registry user."
-          none="None"
-          choices={logins}
-        />
+        <RegistryLogin />
       )}
     </FormDialog>
   );

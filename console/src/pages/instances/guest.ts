@@ -11,6 +11,7 @@ export const ROOT = "/";
 
 export const IMAGE_TYPES: Record<Image["layout"], string> = {
   archive: "Container",
+  layers: "Container",
   root: "Container",
   qcow2: "Virtual machine disk",
   raw: "Virtual machine disk",

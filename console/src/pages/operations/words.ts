@@ -5,7 +5,7 @@ export const NODE_CONNECT = "node-connect";
 export const MIGRATION = "instance-migrate";
 export const CLUSTER_CONNECT = "cluster-connect";
 export const CLUSTER_DELETE = "cluster-delete";
-export const CLUSTER_ROLLOUT = "cluster-rollout";
+export const CLUSTER_ROLLOUTS: readonly string[] = ["cluster-rollout", "cluster-deploy"];
 export const MASTER_SWAPS: readonly string[] = ["master-swap", "master-stand-in"];
 
 export function hasEnded(operation: Pick<Operation, "status">): boolean {
