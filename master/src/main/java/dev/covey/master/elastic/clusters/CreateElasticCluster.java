@@ -69,7 +69,7 @@ public record CreateElasticCluster(
         new SiteRules(context.resources()).check(cluster, spec, false);
         new FloatingAddresses(context.resources())
                 .requireOwnRouterId(cluster, spec.listener().floatingAddress());
-        TransactionBuilder builder = track(operation, name, new Parameters(cluster, spec.version(), false), context);
+        TransactionBuilder builder = track(operation, name, new Parameters(cluster, spec.version(), true), context);
         builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
                 .create(labels.of(ResourceMeta.first(cluster, name, context.now())), new ElasticClusterSpec(spec));
         return CommandPlan.of(builder, new Key(CoreKinds.OPERATION, operation), "name " + name);

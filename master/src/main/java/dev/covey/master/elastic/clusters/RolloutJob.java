@@ -208,7 +208,9 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
                 .filter(seen -> seen != null && seen.presence() == Presence.HEALTHY)
                 .count();
         int canary = spec.rollout().canary();
-        return canary > 0 && fresh >= canary && state.leaving().isEmpty()
+        // An old instance leaves only when a new one has stayed healthy for the time that the roll-out demands.
+        boolean replaced = state.leaving().isEmpty() && state.seen().size() <= state.size();
+        return canary > 0 && fresh >= canary && replaced
                 ? Optional.of("%d of %s updated. 'covey cluster rollout' replaces the others."
                         .formatted(fresh, ElasticStatusBuilder.instancesAre(state.size())))
                 : Optional.empty();

@@ -45,8 +45,10 @@ record BastionPlanner(
     /** Deletes a bastion that is outdated or on a drained worker; the next pass makes another. */
     void reconcile(TransactionBuilder builder) {
         ElasticSpec spec = ElasticSpec.of(cluster.spec()).orElseThrow();
-        Optional<Bastion> wanted =
-                spec.bastion().filter(bastion -> bastion.identity().isPresent());
+        Optional<Bastion> wanted = spec.bastion().filter(_ -> !spec.runsInCloud());
+        if (wanted.filter(bastion -> bastion.identity().isEmpty()).isPresent()) {
+            return; // an earlier build has stored it, and its next update gives it an identity
+        }
         for (Resource<InstanceSpec, InstanceStatus> each : all.bastions()) {
             if (isOnDrainedWorker(each)
                     || wanted.filter(bastion -> is(each.spec(), bastion, spec)).isEmpty()) {

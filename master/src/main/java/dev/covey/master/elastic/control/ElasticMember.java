@@ -1,6 +1,5 @@
 package dev.covey.master.elastic.control;
 
-import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Presence;
 import dev.covey.master.guests.groups.ElasticState.Seen;
 import dev.covey.model.Copyable;
@@ -36,11 +35,6 @@ record ElasticMember(
         String worker)
         implements ElasticMemberBuilder.With {
 
-    /** A worker notices an exit within this time. Until then, the engine itself may accept a check's connection. */
-    private static final Duration STEADY_AFTER = Duration.ofSeconds(3);
-
-    private static final Duration STEADY_AFTER_CRASH = Duration.ofSeconds(10);
-
     ElasticMember asDisplaced() {
         return withDisplaced(true);
     }
@@ -55,16 +49,6 @@ record ElasticMember(
 
     boolean isHealthy() {
         return seen.presence() == Presence.HEALTHY;
-    }
-
-    /** Returns how often its process has ended since it was last healthy for a while. */
-    int crashes() {
-        return seen.crashes().map(ElasticState.Crashes::count).orElse(0);
-    }
-
-    /** Returns whether it has been healthy for long enough to show that its version works. */
-    boolean isSteady(Instant now) {
-        return hasBeen(Presence.HEALTHY, crashes() == 0 ? STEADY_AFTER : STEADY_AFTER_CRASH, now);
     }
 
     /** Returns whether the instance has failed its checks for longer than the cluster allows. */

@@ -190,7 +190,8 @@ final class ElasticReconciler {
     private boolean isSteady(List<ElasticMember> members) {
         return !spec.usesWorkerBalancers()
                 || members.stream()
-                        .anyMatch(member -> member.version() == spec.version() && member.isSteady(context.time()));
+                        .anyMatch(member -> member.version() == spec.version()
+                                && member.seen().isSteady(context.time()));
     }
 
     /** Adds what the cluster is waiting for: the release command, or the deadline of an instance. */

@@ -70,7 +70,7 @@ record FailureDetector(ElasticSpec spec, ElasticState state, Resources resources
         boolean rotated = state.proven()
                 .filter(proven -> SecretBinding.isRotated(proven.member(), spec.member()))
                 .isPresent();
-        int crashes = member.crashes();
+        int crashes = member.seen().crashCount();
         if (crashes >= MAX_CRASHES && !rotated) {
             return Optional.of("an instance crashed %d times".formatted(crashes));
         }

@@ -7,6 +7,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,9 +71,25 @@ public record ElasticState(
      * @param crashes absent while its process has never ended by itself
      */
     public record Seen(Presence presence, Instant since, boolean starting, Optional<Crashes> crashes) {
+        /** A worker notices an exit within this time. Until then, the engine itself may accept a check's connection. */
+        private static final Duration STEADY_AFTER = Duration.ofSeconds(3);
+
+        private static final Duration STEADY_AFTER_CRASH = Duration.ofSeconds(10);
+
         /** Creates the health of an instance that has never crashed. */
         public Seen(Presence presence, Instant since, boolean starting) {
             this(presence, since, starting, Optional.empty());
+        }
+
+        /** Returns how often its process has ended since it was last healthy for a while. */
+        public int crashCount() {
+            return crashes.map(Crashes::count).orElse(0);
+        }
+
+        /** Returns whether it has been healthy for long enough to show that its version works. */
+        public boolean isSteady(Instant now) {
+            return presence == Presence.HEALTHY
+                    && !now.isBefore(since.plus(crashCount() == 0 ? STEADY_AFTER : STEADY_AFTER_CRASH));
         }
     }
 

@@ -81,8 +81,10 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
             context.stage(ImageReceiver.STAGE);
             var image = register(context, asked, content);
             long received = 0;
+            // A resumed job may have them all, and the worker may have dropped them.
+            boolean lacksFiles = !hasAllFiles(image.spec());
             for (Content file : Stream.concat(Stream.of(content), content.getLayersList().stream())
-                    .filter(each -> !each.getOmitted())
+                    .filter(each -> lacksFiles && !each.getOmitted())
                     .toList()) {
                 receiver.receive(worker, new ImageBlob(file.getDigest(), file.getLength()));
                 received += file.getLength();
