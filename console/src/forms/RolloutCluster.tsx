@@ -47,7 +47,8 @@ export default function RolloutCluster(props: { item: Cluster; image?: string; o
   const limits = inPlace ? IN_PLACE : SURGE;
   // The cluster's own limits apply unless the switch is changed.
   const rolloutOverride = { ...ROLLOUTS[mode], ...(inPlace === wasInPlace ? {} : limits) };
-  const { image, flavor } = form.values;
+  const { image, flavor, cloud, login } = form.values;
+  const registry = cloud === "" && /[:/]/.test(image) ? { login } : {};
   return (
     <FormDialog
       title={`New image for ${item.name}`}
@@ -55,7 +56,7 @@ export default function RolloutCluster(props: { item: Cluster; image?: string; o
       submit="Roll out"
       form={form}
       action={action}
-      onSubmit={(patch) => action.run({ ...patch, image, flavor, rolloutOverride })}
+      onSubmit={(patch) => action.run({ ...patch, ...registry, image, flavor, rolloutOverride })}
       onClose={onClose}
     >
       <ImageAndFlavor />

@@ -46,6 +46,7 @@ final class ApplyPlanner {
                     .map(new SealedComparison(inventory)::narrowed)
                     .map(change -> allExist && errors.count() == before ? tried(manifest, change) : untried(change))
                     .map(change -> pullingAgain(manifest, change))
+                    .map(change -> warningOfPull(manifest, change, changes))
                     .ifPresent(change -> {
                         changes.add(change);
                         anyCreated |= change.action() instanceof PlannedChange.Create;
@@ -70,6 +71,18 @@ final class ApplyPlanner {
                 .filter(_ -> change.action() instanceof PlannedChange.Unchanged)
                 .map(view -> new ResourceDiffer(inventory, external, errors, manifest).pullingAgain(change, view))
                 .orElse(change);
+    }
+
+    /** Whether a container loses its disk is known only after the pull, when the command asks. */
+    private static PlannedChange warningOfPull(
+            ResourceManifest manifest, PlannedChange change, List<PlannedChange> earlier) {
+        String image = manifest.fields().path(Api.UpdateInstanceRequest.IMAGE).stringValue("");
+        boolean follows = change.kind() == DeclaredKind.INSTANCE
+                && !(change.action() instanceof PlannedChange.Create)
+                && earlier.stream()
+                        .anyMatch(other -> other.action() instanceof PlannedChange.Pull
+                                && other.name().equals(image));
+        return follows ? change.noting("new content of its image replaces its own disk") : change;
     }
 
     private boolean isFullAdministrator(ResourceManifest manifest) {

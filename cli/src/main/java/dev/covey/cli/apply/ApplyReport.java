@@ -27,10 +27,7 @@ final class ApplyReport {
 
     private static PlannedChange notingPull(PlannedChange change) {
         String note = "the tag is pulled again, and new content is deployed";
-        return change.action() instanceof PlannedChange.Pull
-                ? change.noting(
-                        Stream.concat(change.notes().stream(), Stream.of(note)).toList())
-                : change;
+        return change.action() instanceof PlannedChange.Pull ? change.noting(note) : change;
     }
 
     private static Stream<String> lines(PlannedChange change) {

@@ -121,7 +121,7 @@ public final class ManifestApplier {
         ApiClient asking = inventory.client().confirmingWith(confirmUnplanned);
         ApiClient confirmed = inventory.client().confirmingWith(_ -> {});
         var waiter = new ApplyWaiter(inventory.client(), line -> output.note(external.redacted(line)), clock, timeout);
-        var workloads = new WorkloadRollouts(inventory, waiter);
+        var workloads = new WorkloadRollouts(inventory, waiter, ApplyReport.count(changes, "delete") > 0);
         List<ApplyExecutor.Outcome> done = new ArrayList<>();
         try {
             for (PlannedChange planned : changes) {
@@ -185,6 +185,7 @@ public final class ManifestApplier {
                 Objects.requireNonNull(manifests.get(List.of(planned.kind().word(), planned.name())));
         List<PlannedChange> again = new ApplyPlanner(inventory, external, errors).plan(List.of(manifest), false, false);
         errors.requireNone(output);
+        ApplyReport.diff(again).forEach(output::note);
         return again.getFirst();
     }
 

@@ -3,6 +3,7 @@ package dev.covey.cli.apply;
 import dev.covey.cli.api.Api;
 import dev.covey.model.json.Json;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -74,8 +75,14 @@ record PlannedChange(
         return new PlannedChange(kind, name, other, differences, notes, destroys);
     }
 
-    PlannedChange noting(List<String> sentences) {
-        return new PlannedChange(kind, name, action, fields, sentences, destroys);
+    PlannedChange noting(String note) {
+        return new PlannedChange(
+                kind,
+                name,
+                action,
+                fields,
+                Stream.concat(notes.stream(), Stream.of(note)).toList(),
+                destroys);
     }
 
     String title() {

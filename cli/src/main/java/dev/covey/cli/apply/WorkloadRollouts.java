@@ -5,6 +5,8 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +20,18 @@ import tools.jackson.databind.node.ObjectNode;
  * because a workload may need a later one or its domain. For one thread.
  */
 final class WorkloadRollouts {
+    /** How long load balancers take to get new settings and to report on them. */
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(5);
+
     private final ClusterInventory inventory;
+    private final boolean deletes;
     private final ApplyWaiter waiter;
     private final List<InstanceRollout> unstarted = new ArrayList<>();
     private final Map<String, Runnable> checks = new LinkedHashMap<>();
 
-    WorkloadRollouts(ClusterInventory inventory, ApplyWaiter waiter) {
+    /** If the run deletes resources, it also waits for draining instances, which may still use them. */
+    WorkloadRollouts(ClusterInventory inventory, ApplyWaiter waiter, boolean deletes) {
+        this.deletes = deletes;
         this.inventory = inventory;
         this.waiter = waiter;
     }
@@ -54,15 +62,17 @@ final class WorkloadRollouts {
                     change.title(),
                     change.kind().path() + "/" + ApiClient.encodeSegment(change.name()));
             checks.put(change.title(), instance::verify);
-            if (change.writes()) {
-                unstarted.add(instance);
-            }
+            unstarted.add(instance);
         } else if (change.kind() == DeclaredKind.CLUSTER) {
-            checks.put(change.title(), () -> verifyCluster(change, outcome.operation()));
+            long compared = inventory
+                    .find(change.kind(), change.name())
+                    .map(view -> Api.Cluster.of(view).elastic().versionJson().asLong())
+                    .orElse(0L);
+            checks.put(change.title(), () -> verifyCluster(change, outcome.operation(), compared));
         }
     }
 
-    /** Starts the instances that have changed, so that a database runs before the clusters that use it. */
+    /** Starts the instances, so that a database runs before the clusters that use it. */
     void startInstances() {
         unstarted.forEach(InstanceRollout::start);
         unstarted.clear();
@@ -87,7 +97,8 @@ final class WorkloadRollouts {
         }
     }
 
-    private void verifyCluster(PlannedChange change, Optional<Api.Operation> started) {
+    /** A version lower than the one that was compared with the files shows a roll-back. */
+    private void verifyCluster(PlannedChange change, Optional<Api.Operation> started, long compared) {
         Optional<Api.Operation> rollout = started.or(() -> resume(cluster(change)));
         if (rollout.isPresent()) {
             waiter.note(
@@ -97,10 +108,46 @@ final class WorkloadRollouts {
                             .result()));
         }
         Api.Cluster cluster = cluster(change);
-        if (cluster.elastic().healthy() == 0) {
-            throw new CliException(
-                    ExitCode.FAILED, CellFormatter.text(cluster.status().why()));
+        if (cluster.elastic().version() < compared) {
+            throw new CliException(ExitCode.FAILED, "It was rolled back. See 'covey cluster history'.");
         }
+        // No roll-out has tested a change such as a new health path, so the next checks must.
+        boolean untested = change.action() instanceof PlannedChange.Update
+                && cluster.elastic().version() == compared;
+        awaitHealth(
+                cluster,
+                untested
+                        ? REPORT_DELAY
+                                .plusSeconds(cluster.elastic().healthIntervalSeconds())
+                                .plusSeconds(cluster.elastic().healthTimeoutSeconds())
+                        : Duration.ZERO);
+    }
+
+    /**
+     * Throws unless the cluster has its least number of healthy instances between a delay and its start-up deadline.
+     */
+    private void awaitHealth(Api.Cluster cluster, Duration delay) {
+        Instant earliest = waiter.now().plus(delay);
+        Instant latest = earliest.plusSeconds(cluster.elastic().startupTimeoutSeconds());
+        Api.Cluster last = Api.Cluster.of(waiter.until(
+                inventory.path(DeclaredKind.CLUSTER, cluster.json()),
+                reply -> {
+                    Api.Elastic now = Api.Cluster.of(reply).elastic();
+                    boolean draining =
+                            deletes && now.instances().stream().anyMatch(each -> each.leaving() && !each.current());
+                    return isHealthy(now)
+                            ? !draining && !waiter.now().isBefore(earliest)
+                            : waiter.now().isAfter(latest);
+                },
+                "It is not ready yet. See 'covey cluster show'."));
+        if (!isHealthy(last.elastic())) {
+            throw new CliException(
+                    ExitCode.FAILED, CellFormatter.text(last.status().why()));
+        }
+    }
+
+    private static boolean isHealthy(Api.Elastic cluster) {
+        return cluster.healthy() >= (cluster.fixedSize() > 0 ? cluster.fixedSize() : cluster.minSize());
     }
 
     /** Rolls out what a lazy update, an interrupted run or a secret's new value has left. Writes nothing otherwise. */

@@ -57,7 +57,7 @@ final class DeployTest {
                 .endsWith("exit 1\n");
     }
 
-    /** The client that starts here runs until the cluster is deleted. */
+    /** The client that starts here runs through all roll-outs. */
     @Test
     @Order(2)
     void aFileRepairsItAndChangesNothingTheSecondTime() {
@@ -105,8 +105,15 @@ final class DeployTest {
 
     @Test
     @Order(6)
-    void aContainerFollowsItsImageOnlyWithAConfirmation() {
+    void aChangeWithoutANewVersionIsCheckedToo() {
+        write("{kind: cluster, name: shop, healthPath: /missing, startupTimeoutSeconds: 5}");
+        assertThat(covey("apply -f /root/shop.yaml")).contains("GET /missing").endsWith("exit 1\n");
         machines.covey(master, "cluster delete shop --yes");
+    }
+
+    @Test
+    @Order(7)
+    void aContainerFollowsItsImageOnlyWithAConfirmation() {
         write("""
                 - {kind: image, name: app, reference: "%s", login: registry}
                 - {kind: instance, name: box, image: app, ports: [{outside: 8080, inside: 80}]}
@@ -115,16 +122,18 @@ final class DeployTest {
                 .contains("instance 'box': | no such table")
                 .endsWith("exit 1\n");
         push(SERVE.formatted("three"));
+        assertThat(covey("apply -f /root/shop.yaml --plan")).contains("replaces its own disk");
         assertThat(covey("apply -f /root/shop.yaml")).contains("own disk").doesNotEndWith("exit 0\n");
         assertThat(covey("apply -f /root/shop.yaml --yes")).endsWith("exit 0\n");
         assertThat(page(8080)).isEqualTo("three");
         write("{kind: instance, name: box, environment: {WORD: c}}");
+        assertThat(covey("apply -f /root/shop.yaml --no-wait")).endsWith("exit 0\n");
         assertThat(covey("apply -f /root/shop.yaml")).contains("Restarting").endsWith("exit 0\n");
         assertThat(page(8080)).isEqualTo("three c");
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void onlyTheFilesOfTheNamedImageRemain() {
         VpnTestCluster.until(
                 "the others are pruned",
