@@ -275,7 +275,11 @@ test("the logs of all instances are merged, searched and narrowed to one", async
   await expect(page.getByText("No line matches.")).toBeVisible();
 });
 
-test("a snapshot of an instance is rolled out, first to one instance", async ({ page, enter }) => {
+test("a snapshot of an instance is rolled out, first to one instance", async ({
+  page,
+  enter,
+  cluster,
+}) => {
   await enter(SHOP);
   await open(page, "Update from a snapshot…");
   await page.getByLabel("Name of the image").fill("patched");
@@ -285,11 +289,13 @@ test("a snapshot of an instance is rolled out, first to one instance", async ({ 
   await page.getByRole("button", { name: "Roll out" }).click();
   await page.getByRole("button", { name: "Close" }).click();
   const rollout = page.getByRole("region", { name: "Roll-out" });
+  await cluster.advance(30_000); // the canary must stay healthy, and an old instance must leave
   await expect(rollout).toContainText(/1 instance is outdated.*1 of 2 instances/);
   await page.getByRole("button", { name: "Replace them…" }).click();
   await page.getByRole("button", { name: "Roll out" }).click();
   await page.getByRole("button", { name: "Close" }).click();
   await expect(rollout).toContainText("Rolling out patched");
+  await cluster.advance(30_000);
   await expect(rollout).toHaveCount(0);
   await expect(page.getByRole("table", { name: "Instances of shop" })).not.toContainText("web");
   await page.getByRole("button", { name: "Roll-outs" }).click();
