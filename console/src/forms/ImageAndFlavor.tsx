@@ -48,7 +48,7 @@ export function ImageAndFlavor() {
         name="flavor"
         label="Flavor"
         hint={room}
-        placeholder="Choose one"
+        placeholder={onWorkers ? "None" : "Choose one"}
         none={onWorkers ? "None" : undefined}
         choices={flavors}
       />

@@ -88,6 +88,7 @@ public record InstanceTemplate(
         var environment = before.flatMap(InstanceSpec::onWorker)
                 .map(WorkerInstanceSpec::environment)
                 .orElse(Map.of());
+        String imageId = ImageChecks.requireComplete(resources, image).id();
         Optional<Resource<FlavorSpec, NoStatus>> named = Optional.of(flavor)
                 .filter(name -> !name.isEmpty())
                 .map(name -> resources.find(GuestKinds.FLAVOR, name));
@@ -97,7 +98,7 @@ public record InstanceTemplate(
         FlavorSpec size = base.overridden(cpuMillis, memoryBytes, diskBytes);
         String flavorId = named.filter(_ -> size.equals(base)).map(Resource::id).orElse("");
         return new WorkerInstanceSpec(
-                ImageChecks.requireComplete(resources, image).id(),
+                imageId,
                 flavorId,
                 true,
                 servesVpn ? ElasticWorkerSetup.COMMAND : launch.command(),
