@@ -16,9 +16,17 @@ public final class InstanceDeletion implements WriteHook {
     @Mixin
     WaitOptions waitOptions = new WaitOptions();
 
+    /** A cluster gives its next bastion the same name, so only the id says which instance is meant. */
+    private Optional<String> memberId = Optional.empty();
+
+    @Override
+    public void before(GlobalOptions options, String name) {
+        memberId = member(options, name).map(Api.Instance::id);
+    }
+
     @Override
     public void deleted(GlobalOptions options, String name, String sentence) {
-        Optional<Api.Instance> member = remaining(options, name);
+        Optional<Api.Instance> member = memberId.flatMap(id -> member(options, id));
         String draining = "Instance '%s' is deleted once it has finished its requests.".formatted(name);
         if (member.isPresent() && waitOptions.wait) {
             options.output().note(draining);
@@ -28,12 +36,12 @@ public final class InstanceDeletion implements WriteHook {
         options.output().deleted(name, member.isEmpty() || waitOptions.wait ? sentence : draining);
     }
 
-    private static Optional<Api.Instance> remaining(GlobalOptions options, String name) {
+    private static Optional<Api.Instance> member(GlobalOptions options, String name) {
         try {
             return Optional.of(Api.Instance.of(options.client().get(ApiRequests.of("instances", name))))
                     .filter(instance -> !instance.cluster().isEmpty());
         } catch (CliException e) {
-            // It is gone, or the masters are; the deletion is accepted either way.
+            // It is gone, or the masters are; the deletion itself reports either.
             return Optional.empty();
         }
     }
