@@ -43,7 +43,8 @@ final class ReaddressTest {
         // Its vote is needed from now on: it is reached, or nothing is written.
         cluster.process(cluster.two).signal("KILL");
         until("it votes there", () -> machines.writes(one, "after"));
-        assertThat(machines.covey(three, "route list")).contains("after");
+        // During an election, a master answers from its own copy and marks the list as stale.
+        until("it has the write", () -> machines.covey(three, "route list").contains("after"));
         assertThat(cluster.process(three).alive()).isTrue();
         until(
                 "its console's certificate names the address",
