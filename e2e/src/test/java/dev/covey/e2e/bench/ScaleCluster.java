@@ -59,8 +59,8 @@ final class ScaleCluster implements AutoCloseable {
         masters.add(lab.host("m1", 1));
         start(List.of(masters.getFirst()), "create scale --no-worker");
         List<LabHost> standbys = List.of(lab.host("m2", 2), lab.host("m3", 3));
-        join(standbys, "master");
         masters.addAll(standbys);
+        join(standbys, "master");
         join(List.of(spare), "worker");
         awaitVoters();
     }
@@ -109,19 +109,35 @@ final class ScaleCluster implements AutoCloseable {
     void addWorkers(List<LabHost> hosts) {
         join(hosts, "worker");
         workers.addAll(hosts);
-        ApiClient api = api();
-        for (LabHost host : hosts) {
-            String name = host.name();
-            api.post(SELF + "routes", Json.object().put("name", name));
-            api.post(
-                    SELF + "inbounds",
-                    Json.object()
-                            .put("name", name)
-                            .put("node", name)
-                            .put("route", name)
-                            .put("masquerade", SITE));
-        }
-        awaitInbounds();
+        // Seventy workers that load their users at once would leave the masters no processor time.
+        hosts.stream()
+                .map(LabHost::name)
+                .gather(Gatherers.windowFixed(JOINS_AT_ONCE))
+                .forEach(names -> {
+                    for (String name : names) {
+                        create("routes", name, Json.object());
+                        create(
+                                "inbounds",
+                                name,
+                                Json.object()
+                                        .put("node", name)
+                                        .put("route", name)
+                                        .put("masquerade", SITE));
+                    }
+                    awaitInbounds();
+                });
+    }
+
+    /** Creates a resource, also across an election. */
+    private void create(String collection, String name, ObjectNode fields) {
+        until(name + " is among the " + collection, () -> {
+            try {
+                api().post(SELF + collection, fields.put("name", name));
+            } catch (CliException e) {
+                api().get(SELF + collection + "/" + name); // it may have been created all the same
+            }
+            return true;
+        });
     }
 
     /** Waits as long as more become active: many workers that load their users at once share a few processors. */
@@ -185,9 +201,14 @@ final class ScaleCluster implements AutoCloseable {
     void start(List<LabHost> hosts, String arguments) {
         // Linux shares processors equally between sessions (autogroups in sched(7)), and each Xray has its own. In one
         // common session, all nodes together would get the share of one Xray.
-        String command = "setsid env -u COVEY_JAVA_OPTS JAVA_HOME=%s %s"
+        String command = "env -u COVEY_JAVA_OPTS JAVA_HOME=%s %s"
                 .formatted(System.getProperty("java.home"), String.join(" ", installation.command(arguments)));
-        hosts.forEach(host -> nodes.put(host, host.start("node-" + System.nanoTime(), command)));
+        // A real master shares no processor with a hundred workers, so it gets the weight of nine.
+        String weighted = "sh -c '{ echo -10 >/proc/self/autogroup; } 2>/dev/null; exec \"$@\"' - ";
+        hosts.forEach(host -> nodes.put(
+                host,
+                host.start(
+                        "node-" + System.nanoTime(), "setsid " + (masters.contains(host) ? weighted : "") + command)));
         for (LabHost host : hosts) {
             RunningProcess node = node(host);
             until(host.name() + " is ready", () -> {
