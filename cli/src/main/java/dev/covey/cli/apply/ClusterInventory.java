@@ -142,6 +142,7 @@ final class ClusterInventory {
                 mounts.add(new Api.CreateInstanceRequest.Volume()
                         .volume(mount.name())
                         .path(mount.path().isEmpty() ? null : mount.path())
+                        .readOnly(mount.readOnly() ? true : null)
                         .json());
             }
         }

@@ -23,6 +23,7 @@ final class FieldRules {
             Set.of(Api.CreateInstanceRequest.ENVIRONMENT, Api.CreateInstanceRequest.USER_DATA);
     private static final Set<String> ORDERED = Set.of(
             Api.CreateInstanceRequest.COMMAND,
+            Api.CreateInstanceRequest.ENTRYPOINT,
             Api.CreateInstanceRequest.BRIDGES,
             Api.CreateInboundRequest.HOPS,
             Api.CreateInboundRequest.HOP_MASQUERADES,
@@ -61,6 +62,7 @@ final class FieldRules {
     /** Returns whether the API takes the value for none, and then leaves the field out. */
     static boolean meansNone(String field, JsonNode value) {
         return switch (field) {
+            case Api.CreateInstanceRequest.Volume.READ_ONLY -> !value.asBoolean(true);
             case Api.CreateUserRequest.RESET -> value.asString("").equals("never");
             case Api.CreateUserRequest.DEVICE_LIMIT,
                     Api.CreateUserRequest.ADDRESS_LIMIT,

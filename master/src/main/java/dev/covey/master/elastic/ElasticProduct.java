@@ -25,6 +25,7 @@ import dev.covey.master.elastic.clusters.ElasticClusterHandler;
 import dev.covey.master.elastic.clusters.ElasticMetricsEndpoint;
 import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.clusters.SecretRollouts;
+import dev.covey.master.elastic.clusters.StatefulClusters;
 import dev.covey.master.elastic.control.ElasticController;
 import dev.covey.master.elastic.control.ElasticMetrics;
 import dev.covey.master.elastic.control.ImagePruner;
@@ -48,6 +49,7 @@ import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
 import dev.covey.master.guests.secrets.SecretConsumer;
 import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.OperationJob;
@@ -152,5 +154,10 @@ public record ElasticProduct() implements Product {
     @Override
     public Optional<ServiceNames> serviceNames() {
         return Optional.of(new ElasticServiceNames());
+    }
+
+    @Override
+    public List<DataLossRule> dataLossRules() {
+        return List.of(StatefulClusters.DATA_LOSS);
     }
 }

@@ -5,6 +5,7 @@ import dev.covey.master.cluster.watch.WatchedChange;
 import dev.covey.master.elastic.control.ClusterVersion;
 import dev.covey.master.elastic.domains.DomainOrderHistory;
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.secrets.SecretBindings;
@@ -62,7 +63,9 @@ record ElasticWatchRule() implements WatchRule {
         Resources resources = change.resources();
         return change.idBelow(ElasticState.PREFIX)
                 .or(() -> change.idBelow(ObservedStack.PREFIX))
-                .or(() -> change.idBelow(ClusterVersion.PREFIX).map(id -> id.split("/", 2)[0]))
+                .or(() -> change.idBelow(ClusterVersion.PREFIX)
+                        .or(() -> change.idBelow(JobRun.PREFIX))
+                        .map(id -> id.split("/", 2)[0]))
                 .or(() -> change.specs(ElasticKinds.DOMAIN)
                         .map(DomainSpec::cluster)
                         .findFirst())

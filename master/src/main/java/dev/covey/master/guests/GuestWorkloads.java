@@ -53,7 +53,7 @@ record GuestWorkloads() implements ProductWorkloads {
                 .filter(i -> i.status().filter(s -> s.node().equals(node.id())).isPresent())
                 .toList();
         List<String> guests = all.stream()
-                .filter(i -> i.spec().owner().isEmpty())
+                .filter(i -> i.spec().keepsData())
                 .map(Resource::name)
                 .sorted()
                 .toList();

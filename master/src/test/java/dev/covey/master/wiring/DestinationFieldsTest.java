@@ -35,7 +35,7 @@ final class DestinationFieldsTest {
             Map.entry("(hostKey|serverKey|proxyProtocol|ssh.server|mail to|:write target)", "no host"),
             Map.entry(":simulate masquerade", "a simulation starts nothing"),
             Map.entry("oidc:\\w+ origin", "where the browser returns to"),
-            Map.entry("(pools source|backups to)", "a path, a volume group or a bucket"),
+            Map.entry("(pools source|backups to|workingDirectory)", "a path, a volume group or a bucket"),
             Map.entry("(links.address|publicAddress)", "a node's own address, at which it must show its certificate"));
 
     private static final String INBOUND = "{'name': 'in', 'node': 'master-1', ";

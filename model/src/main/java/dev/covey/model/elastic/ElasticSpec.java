@@ -10,6 +10,7 @@ import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.SharedPorts;
 import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.net.CidrBlock;
@@ -38,6 +39,8 @@ import java.util.stream.Stream;
  * @param savedRollout the cluster's own roll-out settings, while {@code rollout} holds those of a single roll-out
  * @param rebalance whether healthy instances are replaced to restore an even spread
  * @param rollbackTo the earlier version that this one repeats, if a user has rolled back. No release command runs then
+ * @param jobs whether it is a job, and when that runs
+ * @param aliases further host names in its network
  */
 @Copyable
 public record ElasticSpec(
@@ -52,7 +55,9 @@ public record ElasticSpec(
         LifecyclePolicy lifecycle,
         Optional<RolloutPolicy> savedRollout,
         boolean rebalance,
-        Optional<Integer> rollbackTo)
+        Optional<Integer> rollbackTo,
+        @Setting(byDefault = "{}") JobPolicy jobs,
+        @Setting(byDefault = "[]") List<String> aliases)
         implements ElasticSpecBuilder.With {
 
     /**
@@ -92,6 +97,8 @@ public record ElasticSpec(
      */
     public record BastionIdentity(int port, SealedSecret hostKey) {}
 
+    private static final int MAX_ALIASES = 8;
+
     /** The pattern of one DNS label. */
     public static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
 
@@ -117,7 +124,9 @@ public record ElasticSpec(
                 LifecyclePolicy.DEFAULT,
                 Optional.empty(),
                 true,
-                Optional.empty());
+                Optional.empty(),
+                JobPolicy.NONE,
+                List.of());
     }
 
     public ElasticSpec {
@@ -136,8 +145,21 @@ public record ElasticSpec(
                 bastion.isEmpty() || !member.setting().network().isEmpty(),
                 "backendNetwork",
                 "is required for the bastion to connect to.");
-        // VPN workers have no load balancer, so only they can omit its ports.
-        FieldChecks.require(vpn.isPresent() || listener.port() != 0, "port", "is required.");
+        FieldChecks.require(!member.runsInCloud() || vpn.isPresent() || listener.port() != 0, "port", "is required.");
+        FieldChecks.require(
+                !jobs.job() || (listener.port() == 0 && vpn.isEmpty()),
+                "job",
+                "cannot be combined with a port, a cloud or a VPN route.");
+        aliases = List.copyOf(aliases);
+        FieldChecks.maxCount("aliases", aliases.size(), MAX_ALIASES);
+        for (String alias : aliases) {
+            FieldChecks.that(
+                    alias.matches("(?=.*[a-z])[a-z0-9][a-z0-9_.-]{0,62}")
+                            && !alias.matches("localhost|.*\\.cluster\\.internal"),
+                    "aliases",
+                    "host names in lower case, such as db",
+                    alias);
+        }
         FieldChecks.require(member.ports().isEmpty(), "ports", "cannot be set: ports are allocated per instance.");
         FieldChecks.require(
                 lifecycle.releaseCommand().isEmpty() || (!member.runsInCloud() && vpn.isEmpty()),
@@ -152,12 +174,29 @@ public record ElasticSpec(
 
     /** Returns whether load balancers on workers route traffic to the instances. */
     public boolean usesWorkerBalancers() {
+        return runsApplication() && listener.port() != 0;
+    }
+
+    /** Returns whether the instances run a user's application on workers, with or without a port. */
+    public boolean runsApplication() {
         return !runsInCloud() && vpn.isEmpty();
+    }
+
+    /** Returns whether it has one instance that keeps its data, and gets each new version in place. */
+    public boolean stateful() {
+        return member.onWorker()
+                .filter(each -> each.kind() == InstanceClass.KEEP)
+                .isPresent();
+    }
+
+    /** Returns the number of instances of a new cluster. */
+    public int initialSize() {
+        return jobs.job() ? 0 : scale.minSize();
     }
 
     /** Returns what the cluster's load balancers and its bastion use on workers. */
     Stream<Claim> claims(Claim.Owner owner, boolean hasDomains, ResourceLookup others) {
-        if (!usesWorkerBalancers()) {
+        if (!runsApplication()) {
             return Stream.empty();
         }
         SharedPorts shared = listener.sharedPorts(hasDomains);
@@ -166,6 +205,9 @@ public record ElasticSpec(
         Stream<Claim> ssh = bastion.stream()
                 .flatMap(each -> each.identity().map(BastionIdentity::port).stream())
                 .map(port -> owner.part("the bastion of").port("", port, ClaimUse.INSTANCE));
+        if (!usesWorkerBalancers()) {
+            return ssh;
+        }
         return Stream.of(
                         LoadBalancerSpec.wantedClaims(
                                 shared, owner, listener.exclusivePorts(shared, hasDomains), others),
@@ -201,7 +243,8 @@ public record ElasticSpec(
     /**
      * Where the instances are reached: the listener of the load balancers.
      *
-     * @param port The port that the load balancers listen on. Only a cluster that serves a VPN route needs none.
+     * @param port The port that the load balancers listen on; 0 for no load balancer, as for a background worker or a
+     *     job.
      * @param instancePort The port that each instance listens on; 0 for the load balancers' port.
      * @param protocol Whether each request (http) or each connection (tcp) is balanced.
      * @param healthPath The HTTP path of health checks, such as /health; empty to only connect.
@@ -251,7 +294,7 @@ public record ElasticSpec(
         public ListenerSpec {
             FieldChecks.range("port", port, 0, 65535);
             FieldChecks.range("instancePort", instancePort, 0, 65535);
-            instancePort = instancePort == 0 ? port : instancePort;
+            instancePort = instancePort == 0 || port == 0 ? port : instancePort;
             FieldChecks.that(
                     healthPath.isEmpty() || healthPath.matches("/[!-~&&[^\"'\\\\#]]{0,254}"),
                     "healthPath",

@@ -2,6 +2,7 @@ package dev.covey.model.elastic;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.ShellWords;
 import dev.covey.model.guests.InstanceSpec;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +40,6 @@ public record LifecyclePolicy(
 
     private static final int MIN_SECONDS = 5;
     private static final int MAX_SECONDS = 86_400;
-    private static final int MAX_WORDS = 64;
 
     public LifecyclePolicy {
         if (startupTimeoutSeconds != 0) {
@@ -71,12 +71,8 @@ public record LifecyclePolicy(
         return Duration.ofSeconds(starting ? startupTimeoutSeconds : unhealthyTimeoutSeconds);
     }
 
-    /** Returns the release command as a program and arguments. Plain words need no shell, which an image may lack. */
+    /** Returns the release command as a program and arguments. */
     public List<String> releaseArguments() {
-        List<String> words = List.of(releaseCommand.split(" +", -1));
-        boolean plain = words.size() <= MAX_WORDS
-                && words.stream().allMatch(word -> word.matches("[A-Za-z0-9_./:=,@%+-]+"))
-                && !words.getFirst().contains("=");
-        return plain ? words : List.of("/bin/sh", "-c", releaseCommand);
+        return ShellWords.arguments(releaseCommand);
     }
 }

@@ -5,6 +5,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
+import dev.covey.model.Setting;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.Claimant;
 import dev.covey.model.claims.SharedPorts;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param drain empty while it is in service
  * @param predecessor IP address of a draining worker that finishes its connections to the floating address; empty for
  *     none
+ * @param holdsRequests whether requests wait while its only member is down
  */
 @Copyable
 public record LoadBalancerSpec(
@@ -41,7 +43,8 @@ public record LoadBalancerSpec(
         String account,
         Site site,
         Optional<BalancerDrain> drain,
-        String predecessor)
+        String predecessor,
+        @Setting(byDefault = "false") boolean holdsRequests)
         implements ResourceSpec, Claimant, LoadBalancerSpecBuilder.With {
 
     /**
@@ -102,7 +105,7 @@ public record LoadBalancerSpec(
             List<Member> members,
             List<ServedDomain> domains,
             String account) {
-        this(cluster, node, spec, members, domains, account, Site.NONE, Optional.empty(), "");
+        this(cluster, node, spec, members, domains, account, Site.NONE, Optional.empty(), "", false);
     }
 
     /** Whether it shares a port with other sites. */

@@ -51,16 +51,16 @@ public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstance
             return this instanceof MemberOwner;
         }
 
-        /** Returns whether the instance runs the cluster's release command. */
-        default boolean isRelease() {
-            return this instanceof ReleaseOwner;
+        /** Returns whether the instance runs a command once, such as the cluster's release command. */
+        default boolean isJob() {
+            return this instanceof JobOwner;
         }
 
         /** Returns the template version of a member; empty for any other instance. */
         default Optional<Integer> memberVersion() {
             return switch (this) {
                 case MemberOwner member -> Optional.of(member.version());
-                case BastionOwner _, ReleaseOwner _ -> Optional.empty();
+                case BastionOwner _, JobOwner _ -> Optional.empty();
             };
         }
     }
@@ -89,9 +89,9 @@ public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstance
         }
     }
 
-    /** Owns the container that runs the cluster's release command, at most once. */
-    record ReleaseOwner(String cluster) implements Owner {
-        public ReleaseOwner {
+    /** Owns a container that runs a command at most once. */
+    record JobOwner(String cluster) implements Owner {
+        public JobOwner {
             FieldChecks.id("owner.cluster", cluster);
         }
     }
@@ -129,7 +129,22 @@ public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstance
     default InstanceSpec withRequest(Optional<MemberRequest> request) {
         Owner before = owner().orElseThrow();
         Owner next = new MemberOwner(before.cluster(), before.memberVersion().orElseThrow(), request);
-        return ownedBy(next, ports().getFirst(), setting().address());
+        return switch (this) {
+            case WorkerInstanceSpec container -> container.withOwner(Optional.of(next));
+            case CloudServerSpec _ ->
+                ownedBy(next, ports().getFirst(), setting().address());
+        };
+    }
+
+    /** Returns whether this is the member of a stateful elastic cluster, which stays with its data in every version. */
+    default boolean updatesInPlace() {
+        return owner().filter(Owner::isMember).isPresent()
+                && onWorker().filter(each -> each.kind() == InstanceClass.KEEP).isPresent();
+    }
+
+    /** Returns whether its disk matters to a user. An elastic cluster deletes all others whenever it needs to. */
+    default boolean keepsData() {
+        return owner().isEmpty() || updatesInPlace();
     }
 
     /** Returns whether the user wants it to run. Differs from {@link #running} while a request waits for a drain. */

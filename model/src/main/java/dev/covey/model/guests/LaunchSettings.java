@@ -3,6 +3,7 @@ package dev.covey.model.guests;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.Setting;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +18,8 @@ import java.util.Optional;
  * @param privileges what its container may do; always the default in a cloud
  * @param cpuReporting whether a reporter is added to the user data of a server in a cloud
  * @param secrets the secrets that its container gets, in the order of their targets
+ * @param process how its container's process starts
+ * @param health how a member of an elastic cluster is checked from inside
  */
 @Copyable
 public record LaunchSettings(
@@ -27,7 +30,9 @@ public record LaunchSettings(
         Optional<SealedSecret> userData,
         ContainerPrivileges privileges,
         CpuReporting cpuReporting,
-        List<SecretBinding> secrets)
+        List<SecretBinding> secrets,
+        @Setting(byDefault = "{}") ContainerProcess process,
+        @Setting(byDefault = "{}") HealthCommand health)
         implements LaunchSettingsBuilder.With {
     /** How a server reports its CPU usage. It is fixed, because new user data replaces a server. */
     public enum CpuReporting {
@@ -59,7 +64,17 @@ public record LaunchSettings(
             Optional<SealedSecret> userData,
             ContainerPrivileges privileges,
             CpuReporting cpuReporting) {
-        this(cloud, network, address, keypair, userData, privileges, cpuReporting, List.of());
+        this(
+                cloud,
+                network,
+                address,
+                keypair,
+                userData,
+                privileges,
+                cpuReporting,
+                List.of(),
+                ContainerProcess.DEFAULT,
+                HealthCommand.DEFAULT);
     }
 
     public LaunchSettings {

@@ -2,12 +2,14 @@ package dev.covey.model.guests;
 
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.Claimant;
+import dev.covey.model.cluster.CoreKinds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +145,7 @@ public record WorkerInstanceSpec(
     }
 
     /** Returns an instance of this template that runs another command. It never moves, or it could run twice. */
-    public WorkerInstanceSpec runningOnce(ReleaseOwner cluster, List<String> other, String address) {
+    public WorkerInstanceSpec runningOnce(JobOwner cluster, List<String> other, String address) {
         return new WorkerInstanceSpec(
                 image,
                 flavor,
@@ -160,7 +162,12 @@ public record WorkerInstanceSpec(
 
     @Override
     public WorkerInstanceSpec ownedBy(Owner cluster, PublishedPort port, String address) {
-        return with().ports(List.of(port))
+        return ownedBy(cluster, List.of(port), address);
+    }
+
+    /** Returns an instance of this template with any number of ports. */
+    public WorkerInstanceSpec ownedBy(Owner cluster, List<PublishedPort> published, String address) {
+        return with().ports(published)
                 .owner(Optional.of(cluster))
                 .setting(setting.at(address))
                 .build();
@@ -177,5 +184,22 @@ public record WorkerInstanceSpec(
         return ports.stream()
                 .map(port ->
                         Claim.Owner.of(self).port(worker, port.outside(), use).waiting(!running));
+    }
+
+    /** Returns whether the volume with this id is attached to it. */
+    public boolean mounts(String volume) {
+        return options.volumes().stream().anyMatch(mount -> mount.volume().equals(volume));
+    }
+
+    /** Returns whether others may use its volumes too. They need the same kernel, so it must never fail over. */
+    public boolean canShareVolumes() {
+        return kind == InstanceClass.KEEP && options.machine().isEmpty();
+    }
+
+    /** Returns the row for which its variables and user data are sealed, given its own key. */
+    public String sealedFor(Key own) {
+        return owner.map(each -> new Key(CoreKinds.CLUSTER, each.cluster()))
+                .orElse(own)
+                .specRow();
     }
 }

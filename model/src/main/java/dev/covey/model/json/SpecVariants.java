@@ -34,7 +34,7 @@ final class SpecVariants {
     @JsonSubTypes({
         @JsonSubTypes.Type(name = "member", value = InstanceSpec.MemberOwner.class),
         @JsonSubTypes.Type(name = "bastion", value = InstanceSpec.BastionOwner.class),
-        @JsonSubTypes.Type(name = "release", value = InstanceSpec.ReleaseOwner.class)
+        @JsonSubTypes.Type(name = "job", value = InstanceSpec.JobOwner.class)
     })
     interface OwnerMixIn {
         @JsonIgnore
@@ -44,7 +44,7 @@ final class SpecVariants {
         boolean isMember();
 
         @JsonIgnore
-        boolean isRelease();
+        boolean isJob();
     }
 
     private SpecVariants() {}

@@ -31,7 +31,8 @@ final class GuestRequests {
     /** Long enough for a test to see and cancel a migration. */
     private static final Duration MIGRATION_TIME = Duration.ofSeconds(3);
 
-    private static final String IMAGE = "an image";
+    /** A master reads the file of a pulled image as its configuration. */
+    private static final String IMAGE = "{}";
 
     private record Saved(String location, StoredBackup backup, ArchiveRequest.InstanceSource source) {}
 

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
@@ -35,11 +36,13 @@ record AppliedSettings(Path directory) {
             "privileges", item -> List.of(item.getCapabilitiesList(), ContainerLimits.processes(item)),
             "volumes",
                     item -> item.getVolumesList().stream()
-                            .map(volume -> volume.getId() + volume.getPath())
+                            .map(volume -> List.of(volume.getId(), volume.getPath(), volume.getReadOnly()))
                             .toList()));
 
     static {
         FIXED.put("secrets", InstanceItem::getSecretsList);
+        FIXED.put("process", InstanceItem::getProcess);
+        FIXED.put(InstanceEngine.Details.VERSION, InstanceItem::getVersion);
     }
 
     /** Returns the names of the settings that differ and need a new container. */

@@ -31,6 +31,17 @@ final class ContainerLimits {
         if (!instance.getCapabilitiesList().contains(ContainerPrivileges.NEW_PRIVILEGES)) {
             host.putArray("SecurityOpt").add("no-new-privileges");
         }
+        if (instance.getProcess().getSharedMemoryBytes() > 0) {
+            host.put("ShmSize", instance.getProcess().getSharedMemoryBytes());
+        }
+        for (String limit : instance.getProcess().getUlimitsList()) {
+            String[] parts = limit.split("[=:]", -1);
+            host.withArrayProperty("Ulimits")
+                    .addObject()
+                    .put("Name", parts[0])
+                    .put("Soft", Long.parseLong(parts[1]))
+                    .put("Hard", Long.parseLong(parts[parts.length - 1]));
+        }
         return host;
     }
 

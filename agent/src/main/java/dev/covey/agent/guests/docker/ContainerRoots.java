@@ -23,6 +23,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Turns a container's own files into an image, so that they outlive the container when its settings change or it
@@ -49,9 +50,18 @@ public record ContainerRoots(DockerConnection access, String repository) {
     /** Returns the configuration of a container's image as JSON, such as its entry point. */
     public byte[] configuration(String instance) throws InstanceException {
         return access.call("to inspect the container", docker -> {
-            String image = docker.inspect(instance).required("Image").asString();
-            JsonNode config = docker.inspectImage(image).path("Config");
-            return Json.bytes(config.isObject() ? config : Json.object());
+            JsonNode container = docker.inspect(instance);
+            ObjectNode config =
+                    docker.inspectImage(container.required("Image").asString()).path("Config") instanceof ObjectNode own
+                            ? own
+                            : Json.object();
+            // An earlier image of the instance may have declared some of them.
+            anonymousVolumes(container).keySet().stream()
+                    .filter(path -> config.path("Volumes").propertyNames().stream()
+                            .map(ContainerRoots::plain)
+                            .noneMatch(path::equals))
+                    .forEach(path -> config.withObjectProperty("Volumes").putObject("/" + path));
+            return Json.bytes(config);
         });
     }
 

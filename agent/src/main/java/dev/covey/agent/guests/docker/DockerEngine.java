@@ -20,7 +20,6 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.VolumeItem;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -71,6 +70,7 @@ public final class DockerEngine implements InstanceEngine {
     private final Clock clock;
     private final AppliedSettings applied;
     private final SecretMounts secrets;
+    private final DeclaredVolumes declared;
     private final ContainerRoots roots;
     private final ImageLoader images;
     private final RegistryPulls pulls;
@@ -98,7 +98,9 @@ public final class DockerEngine implements InstanceEngine {
     enum ScratchFile {
         ROOT,
         CHANGES,
-        SNAPSHOT
+        SNAPSHOT,
+        OLD_VOLUME,
+        NEW_VOLUME
     }
 
     /**
@@ -121,6 +123,7 @@ public final class DockerEngine implements InstanceEngine {
         this.clock = clock;
         this.applied = new AppliedSettings(storage.directory());
         this.secrets = new SecretMounts(storage.directory());
+        this.declared = new DeclaredVolumes(storage.directory());
         this.users = new UserNamespaces(environment, Path.of("/proc"));
         this.node = node;
         this.logs = logs;
@@ -243,6 +246,7 @@ public final class DockerEngine implements InstanceEngine {
     public boolean hasFiles(String instance) throws InstanceException {
         return (applied.find(instance).isPresent() && exists(roots.image(instance)))
                 || exists(roots.baseImage(instance))
+                || !declared.of(instance).isEmpty()
                 || Files.exists(scratch(instance, ScratchFile.ROOT));
     }
 
@@ -255,7 +259,7 @@ public final class DockerEngine implements InstanceEngine {
     private String imageOf(InstanceItem instance) throws InstanceException {
         String root = roots.image(instance.getId());
         boolean same = applied.find(instance.getId())
-                .filter(old -> old.getImage().equals(instance.getImage()))
+                .filter(old -> hasSameDisk(old, instance))
                 .isPresent();
         return same && exists(root) ? root : images.name(instance.getImage());
     }
@@ -274,7 +278,28 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public Optional<String> whyNotReady(InstanceItem instance) throws InstanceException {
-        return instance.getRunning() ? storage.volumes().whyNotReady(instance.getVolumesList()) : Optional.empty();
+        return whyNotReadyBeside(instance, List.of());
+    }
+
+    @Override
+    public Optional<String> whyNotReadyBeside(InstanceItem instance, List<InstanceItem> neighbours)
+            throws InstanceException {
+        if (!instance.getRunning() || instance.getVolumesCount() == 0) {
+            return Optional.empty();
+        }
+        return new VolumeReadiness(storage.volumes(), applied, declared)
+                .whyNotReady(instance, neighbours, containers());
+    }
+
+    @Override
+    public Optional<String> checkHealth(InstanceItem instance) throws InstanceException {
+        return access.call(
+                "to run the health command", docker -> DockerOperations.checkHealth(docker, instance, clock));
+    }
+
+    /** Returns the version of a stateful cluster that a container was created with; 0 for any other. */
+    int version(String instance) throws InstanceException {
+        return applied.find(instance).map(InstanceItem::getVersion).orElse(0);
     }
 
     @Override
@@ -299,7 +324,7 @@ public final class DockerEngine implements InstanceEngine {
                         .send();
             }
             if (bootstrap) {
-                copyBootstrapFiles(docker, instance);
+                new InstanceBootstrapFiles(instance).copy(docker);
             }
             return null;
         });
@@ -329,9 +354,11 @@ public final class DockerEngine implements InstanceEngine {
             networks.attachAlone(docker, instance, container);
         }
         for (VolumeItem volume : instance.getVolumesList()) {
-            // The z has SELinux label the files, and is ignored elsewhere.
-            binds.add(storage.mounts().mountPoint(volume) + ":" + volume.getPath() + ":rw,z");
+            // The z has SELinux label the files, and is ignored elsewhere. A user namespace must repeat nodev.
+            binds.add(storage.mounts().mountPoint(volume) + ":" + volume.getPath()
+                    + (volume.getReadOnly() ? ":ro,nodev,z" : ":rw,z"));
         }
+        declared.binds(instance).forEach(binds::add);
         secrets.write(instance).forEach(binds::add);
         users.configure(docker, container);
         if (loadProfile(docker)) {
@@ -360,7 +387,12 @@ public final class DockerEngine implements InstanceEngine {
 
     /** Returns whether the container's files come from the image that is assigned to it now. */
     boolean hasAssignedImage(InstanceItem instance) throws InstanceException {
-        return applied.of(instance).getImage().equals(instance.getImage());
+        return hasSameDisk(applied.of(instance), instance);
+    }
+
+    /** Each version of a cluster starts from its image, as a new instance would. */
+    private static boolean hasSameDisk(InstanceItem old, InstanceItem next) {
+        return old.getImage().equals(next.getImage()) && old.getVersion() == next.getVersion();
     }
 
     /** Returns the access to the containers' own files. */
@@ -373,7 +405,8 @@ public final class DockerEngine implements InstanceEngine {
     public void rebuild(InstanceItem instance) throws InstanceException {
         String id = instance.getId();
         Optional<String> previous = access.call("to look up an image", docker -> docker.imageId(roots.image(id)));
-        if (hasAssignedImage(instance)) {
+        boolean keepsDisk = hasAssignedImage(instance);
+        if (keepsDisk) {
             Path file = scratch(id, ScratchFile.ROOT);
             try {
                 roots.export(id, file);
@@ -383,7 +416,10 @@ public final class DockerEngine implements InstanceEngine {
             }
         }
         access.call("to replace the container", docker -> {
-            removeContainer(docker, id);
+            if (!keepsDisk) {
+                declared.keep(docker, id);
+            }
+            removeContainer(docker, id, keepsDisk);
             if (previous.isPresent() && !previous.equals(docker.imageId(roots.image(id)))) {
                 remove(docker, previous.get());
             }
@@ -391,6 +427,10 @@ public final class DockerEngine implements InstanceEngine {
             return null;
         });
         create(instance);
+        access.call("to delete unused networks", docker -> {
+            networks.prune(docker);
+            return null;
+        });
     }
 
     /** Returns the path of a temporary archive, which is deleted with the instance at the latest. */
@@ -432,27 +472,6 @@ public final class DockerEngine implements InstanceEngine {
         create(instance);
     }
 
-    /** Deletes the container if copying fails, so that the next attempt creates it again. */
-    private static void copyBootstrapFiles(DockerConnection docker, InstanceItem instance) throws IOException {
-        InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
-        if (bootstrapFiles.isEmpty()) {
-            return;
-        }
-        try {
-            docker.container("PUT", instance.getId(), "/archive")
-                    .query("path", "/")
-                    .query("noOverwriteDirNonDir", false)
-                    .query("copyUIDGID", false)
-                    .tar(new ByteArrayInputStream(bootstrapFiles.archive()))
-                    .send();
-        } catch (IOException | RuntimeException e) {
-            docker.container("DELETE", instance.getId(), "")
-                    .query("force", true)
-                    .send();
-            throw e;
-        }
-    }
-
     @Override
     public void start(InstanceItem instance) throws InstanceException {
         sizes.forget(instance.getId());
@@ -460,6 +479,11 @@ public final class DockerEngine implements InstanceEngine {
             starting.incrementAndGet();
             try {
                 var _ = loadProfile(docker);
+                new VolumeFiller(docker, storage.mounts(), declared, programs)
+                        .fill(
+                                instance,
+                                scratch(instance.getId(), ScratchFile.OLD_VOLUME),
+                                scratch(instance.getId(), ScratchFile.NEW_VOLUME));
                 if (UserNamespaces.has(docker, instance.getId())) {
                     storage.mounts()
                             .whileMapped(instance.getVolumesList(), () -> users.start(docker, instance.getId()));
@@ -483,6 +507,9 @@ public final class DockerEngine implements InstanceEngine {
     public Details update(InstanceItem instance) throws InstanceException {
         InstanceItem created = applied.of(instance);
         List<String> pending = new ArrayList<>(AppliedSettings.differences(created, instance));
+        if (pending.contains(Details.VERSION)) {
+            return new Details(pending, List.of());
+        }
         pending.addAll(sizes.update(created, instance));
         return InstanceEngine.hasRotatedSecret(created, instance) ? Details.RESTART : new Details(pending, List.of());
     }
@@ -506,7 +533,8 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public void remove(String instance) throws InstanceException {
         access.call("to delete the container", docker -> {
-            removeContainer(docker, instance);
+            removeContainer(docker, instance, true);
+            networks.prune(docker);
             return removeRoot(docker, instance);
         });
         secrets.delete(instance);
@@ -517,20 +545,20 @@ public final class DockerEngine implements InstanceEngine {
         sizes.forget(instance);
     }
 
-    private void removeContainer(DockerConnection docker, String instance) throws IOException {
+    private void removeContainer(DockerConnection docker, String instance, boolean withDeclaredVolumes)
+            throws IOException {
         try {
             var _ = docker.inspect(instance);
             LogCollector.archive(docker, instance, logs, clock);
             docker.container("DELETE", instance, "")
-                    .query("v", true)
+                    .query("v", withDeclaredVolumes)
                     .query("force", true)
                     .send();
         } catch (EngineRequest.Refused e) {
             e.rethrowUnless(404); // already deleted
-            return;
         }
-        synchronized (networks) {
-            networks.prune(docker);
+        if (withDeclaredVolumes) {
+            declared.delete(docker, instance);
         }
     }
 

@@ -127,7 +127,7 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     }
 
     /** Deletes the networks that no container uses. */
-    void prune(DockerConnection docker) throws IOException {
+    synchronized void prune(DockerConnection docker) throws IOException {
         Set<String> used = used(docker);
         for (JsonNode network : docker.request("GET", "/networks").json()) {
             String name = network.required("Name").asString();

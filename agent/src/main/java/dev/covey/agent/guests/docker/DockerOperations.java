@@ -7,6 +7,8 @@ import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Pull;
 import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.RunCommand;
@@ -17,8 +19,11 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
@@ -34,7 +39,12 @@ record DockerOperations(
 
     @Override
     public void readLog(String instance, ReadLog what, TaskOutput out) throws InstanceException {
+        int version = what.getVersion() == 0 ? 0 : engine.version(instance);
         access.call("to read the instance's log", docker -> {
+            if (version != 0 && version != what.getVersion()) {
+                readArchivedLog(instance, what.getLines(), out);
+                return null;
+            }
             // Report a missing container before the stream starts.
             try {
                 var _ = docker.inspect(instance);
@@ -98,6 +108,36 @@ record DockerOperations(
     @Override
     public void pull(Pull what, Path scratch, NodeReplyStream out) throws InstanceException {
         pulls.pull(what, scratch, out);
+    }
+
+    /** Runs a container's health command. Its output may hold secrets and may always differ, so no report has it. */
+    static Optional<String> checkHealth(DockerConnection docker, InstanceItem instance, Clock clock)
+            throws IOException {
+        var exec = Map.of("Cmd", instance.getHealth().getCommandList(), "AttachStdout", true, "AttachStderr", true);
+        String path = "/exec/"
+                + docker.container("POST", instance.getId(), "/exec")
+                        .body(exec)
+                        .json()
+                        .required("Id")
+                        .asString();
+        Duration timeout = Duration.ofSeconds(instance.getHealth().getTimeoutSeconds());
+        long since = clock.nanos();
+        BooleanSupplier late = () -> clock.since(since).compareTo(timeout) > 0;
+        try (InputStream output = docker.request("POST", path + "/start")
+                .body(Map.of("Detach", false))
+                .timeout(EngineRequest.TIMEOUT.plus(timeout))
+                .cancelWhen(late)
+                .open()) {
+            output.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            if (!late.getAsBoolean()) {
+                throw e;
+            }
+            return Optional.of("Its health command took more than %d s.".formatted(timeout.toSeconds()));
+        }
+        int code = docker.request("GET", path + "/json").json().path("ExitCode").asInt(-1);
+        return Optional.of("Its health command fails with exit code %d.".formatted(code))
+                .filter(_ -> code != 0);
     }
 
     private static String createExec(DockerConnection docker, String instance, RunCommand what) throws IOException {

@@ -2,10 +2,12 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.model.guests.NetworkNames;
 import dev.covey.wire.v1.InstanceItem;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import tools.jackson.databind.JsonNode;
@@ -45,9 +47,19 @@ record InstanceBootstrapFiles(InstanceItem instance) {
         return List.of("/bin/sh", "-c", RUN_ONCE, instance.getId());
     }
 
-    /** Sets the entry point and the command of a new container. */
+    /** Sets how the process of a new container starts. As in Docker, another entry point drops the image's command. */
     void setCommand(DockerConnection docker, String image, ObjectNode container) throws IOException {
-        if (hasScript()) {
+        var process = instance.getProcess();
+        if (!process.getUser().isEmpty()) {
+            container.put("User", process.getUser());
+        }
+        if (!process.getWorkingDirectory().isEmpty()) {
+            container.put("WorkingDir", process.getWorkingDirectory());
+        }
+        if (process.getEntrypointCount() > 0) {
+            Stream.concat(hasScript() ? entrypoint().stream() : Stream.empty(), process.getEntrypointList().stream())
+                    .forEach(container.putArray("Entrypoint")::add);
+        } else if (hasScript()) {
             JsonNode own = docker.inspectImage(image).path("Config");
             entrypoint().forEach(container.putArray("Entrypoint")::add);
             ArrayNode usual = container.putArray("Cmd");
@@ -101,5 +113,25 @@ record InstanceBootstrapFiles(InstanceItem instance) {
         tar.putArchiveEntry(entry);
         tar.write(content);
         tar.closeArchiveEntry();
+    }
+
+    /** Deletes the container if copying fails, so that the next attempt creates it again. */
+    void copy(DockerConnection docker) throws IOException {
+        if (isEmpty()) {
+            return;
+        }
+        try {
+            docker.container("PUT", instance.getId(), "/archive")
+                    .query("path", "/")
+                    .query("noOverwriteDirNonDir", false)
+                    .query("copyUIDGID", false)
+                    .tar(new ByteArrayInputStream(archive()))
+                    .send();
+        } catch (IOException | RuntimeException e) {
+            docker.container("DELETE", instance.getId(), "")
+                    .query("force", true)
+                    .send();
+            throw e;
+        }
     }
 }

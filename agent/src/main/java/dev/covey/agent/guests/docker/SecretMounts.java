@@ -26,7 +26,8 @@ record SecretMounts(Path directory) {
             if (!secret.getPath().isEmpty()) {
                 Path file = DurableFiles.createPrivateDirectories(of(instance.getId()))
                         .resolve(String.valueOf(binds.size()));
-                DurableFiles.write(file, secret.getContent(), "r--r--r--");
+                DurableFiles.write(
+                        file, secret.getContent(), secret.getContent().startsWith("#!") ? "r-xr-xr-x" : "r--r--r--");
                 binds.add(file + ":" + secret.getPath() + ":ro,z");
             }
         }

@@ -47,6 +47,9 @@ public interface InstanceEngine {
      * @param restart whether it must restart now, without a request
      */
     record Details(List<String> afterRestart, List<String> addresses, boolean restart) {
+        /** Stands among the settings if the instance runs another version of its stateful cluster. */
+        public static final String VERSION = "version";
+
         /** Nothing to report. */
         public static final Details NONE = new Details(List.of(), List.of());
 
@@ -104,6 +107,17 @@ public interface InstanceEngine {
     /** Returns whether an instance that does not exist has files here, after a failed rebuild or migration. */
     default boolean hasFiles(String instance) throws InstanceException {
         return false;
+    }
+
+    /** Like {@link #whyNotReady(InstanceItem)}, given the instances with which it may share volumes. */
+    default Optional<String> whyNotReadyBeside(InstanceItem instance, List<InstanceItem> neighbours)
+            throws InstanceException {
+        return whyNotReady(instance);
+    }
+
+    /** Runs an instance's health command, and returns how it has failed, if it has. */
+    default Optional<String> checkHealth(InstanceItem instance) throws InstanceException {
+        throw new InstanceException("Only a container can run a health command.");
     }
 
     /** Creates an instance without starting it. */

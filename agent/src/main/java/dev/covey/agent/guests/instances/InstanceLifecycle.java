@@ -28,6 +28,7 @@ final class InstanceLifecycle {
     private final InstanceReconciler.Dependencies dependencies;
     private final InstanceEngine engine;
     private final InstanceMarks marks;
+    private final HealthMonitor health;
     private final BooleanSupplier machineIsStopping;
 
     private Optional<RetryState> retry = Optional.empty();
@@ -56,6 +57,9 @@ final class InstanceLifecycle {
     /** The generation of its assignment when it was last seen running. */
     private long ranGeneration;
 
+    /** The version of its stateful cluster that it was last seen running. */
+    private int ranVersion;
+
     private boolean awaitsImage;
     private boolean awaitsPredecessor;
 
@@ -79,6 +83,7 @@ final class InstanceLifecycle {
         this.dependencies = dependencies;
         this.engine = dependencies.engine();
         this.marks = dependencies.marks();
+        this.health = new HealthMonitor(engine, dependencies.background());
     }
 
     /** Returns whether the next step should come soon. */
@@ -132,7 +137,8 @@ final class InstanceLifecycle {
         } catch (InstanceException e) {
             String why = String.valueOf(e.getMessage());
             LOG.warn("instance {} is not running: {}", one.getName(), why);
-            Duration pause = retry.map(last -> last.pause().multipliedBy(2))
+            Duration pause = retry.filter(last -> last.generation() == one.getGeneration())
+                    .map(last -> last.pause().multipliedBy(2))
                     .map(longer -> longer.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : longer)
                     .orElse(FIRST_PAUSE);
             retry = Optional.of(new RetryState(why, pause, now + pause.toNanos(), one.getGeneration()));
@@ -261,6 +267,9 @@ final class InstanceLifecycle {
         }
         awaitsImage = one.hasMachine() && !loadImage(one); // a new ISO is inserted at once
         details = engine.update(one);
+        if (details.afterRestart().contains(InstanceEngine.Details.VERSION)) {
+            return replace(one, neighbours, now);
+        }
         if (details.restart()) {
             dependencies.boot().forget(one.getId());
             noteStop(ExitReason.SECRET_CHANGED, "It was restarted with a secret's new value");
@@ -270,7 +279,26 @@ final class InstanceLifecycle {
         dependencies.boot().settled(one, now);
         started = true;
         boolean changesIso = one.hasMachine() && details.afterRestart().contains("image");
-        return report(one, ItemStatus.State.ACTIVE, changesIso ? "Changing its ISO." : "");
+        ranVersion = one.getVersion();
+        health.step(one, now);
+        return report(one, ItemStatus.State.ACTIVE, changesIso ? "Changing its ISO." : health.why());
+    }
+
+    /** Gives a running container its next version. The present one serves until the image and the volumes are ready. */
+    private ItemStatus replace(InstanceItem one, List<InstanceItem> neighbours, long now) throws InstanceException {
+        awaitsImage = !loadImage(one);
+        Optional<String> unready = awaitsImage
+                ? Optional.of("Downloading the image of its next version.")
+                : engine.whyNotReadyBeside(one, neighbours);
+        if (unready.isPresent()) {
+            return report(one, ItemStatus.State.ACTIVE, unready.get());
+        }
+        dependencies.boot().forget(one.getId());
+        EngineCall replacement = () -> {
+            engine.stop(one.getId(), one.getShutdownSeconds());
+            engine.rebuild(one);
+        };
+        return begin(one, ItemStatus.State.PREPARING, "Switching to its next version.", replacement, neighbours, now);
     }
 
     private ItemStatus bringUp(
@@ -304,7 +332,8 @@ final class InstanceLifecycle {
         neverStarted |= hasNoDisk;
         dependencies.ranges().admit(one.getNetwork());
         awaitsImage = !loadImage(one);
-        Optional<String> unready = awaitsImage ? Optional.of("Downloading the image.") : engine.whyNotReady(one);
+        Optional<String> unready =
+                awaitsImage ? Optional.of("Downloading the image.") : engine.whyNotReadyBeside(one, neighbours);
         if (unready.isPresent()) {
             return report(one, ItemStatus.State.PREPARING, unready.get());
         }
@@ -370,6 +399,8 @@ final class InstanceLifecycle {
         }
         dependencies.leases().started(one.getId());
         startProcess(one);
+        health.started(one);
+        ranVersion = one.getVersion();
         started = true;
         neverStarted = false;
         readySince = Optional.empty();
@@ -539,7 +570,8 @@ final class InstanceLifecycle {
 
     private ItemStatus report(InstanceItem one, ItemStatus.State state, String why) {
         lastState = state;
-        ItemStatus.Builder status = status(one, state, why).toBuilder();
+        ItemStatus.Builder status = status(one, state, why).toBuilder().setVersion(ranVersion);
+        health.healthy().ifPresent(status::setHealthy);
         lastExit.map(ExitInspector::report).ifPresent(status::setExit);
         // The masters end a migration on this, so a target says it only once it has decided.
         if (one.hasMigration() && !isArriving(one)) {

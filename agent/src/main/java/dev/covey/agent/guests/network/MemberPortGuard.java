@@ -10,6 +10,7 @@ import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.MemberPortGroup;
 import dev.covey.wire.v1.MemberPortsItem;
+import dev.covey.wire.v1.PortItem;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -87,7 +88,7 @@ public final class MemberPortGuard implements StepLoop.Step {
         boolean unused = guarded.isEmpty() && latest.getPortsCount() == 0;
         List<String> warnings = new ArrayList<>();
         try {
-            table.apply(unused ? "" : rules());
+            table.apply(unused ? "" : rules() + refusals());
         } catch (IOException e) {
             warnings.add("The ports of elastic clusters' instances are open to everybody: " + e.getMessage());
         }
@@ -126,6 +127,27 @@ public final class MemberPortGuard implements StepLoop.Step {
             rules.append(byFamily(latest.getWorkersList(), "daddr", drop));
         }
         return rules.append("}\n").toString();
+    }
+
+    /**
+     * While a container starts, Podman listens on its port but answers nobody. The requests that wait for a stateful
+     * member would hang there. They are refused instead, and try again. A forwarded connection does not pass this
+     * chain.
+     */
+    private String refusals() {
+        List<Integer> ports = desired.withPrefix("instance/").items().values().stream()
+                .map(Item::getInstance)
+                .filter(instance -> instance.getVersion() > 0)
+                .flatMap(instance -> instance.getPortsList().stream())
+                .map(PortItem::getOutside)
+                .sorted()
+                .toList();
+        return ports.isEmpty() ? "" : """
+                chain unforwarded {
+                type filter hook input priority -150; policy accept;
+                ip daddr != 127.0.0.0/8 tcp dport %s tcp flags & (syn | ack) == syn reject with tcp reset
+                }
+                """.formatted(set(ports));
     }
 
     /** Returns a rule for each address family that the hosts have. */

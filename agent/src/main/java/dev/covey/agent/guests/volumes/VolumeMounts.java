@@ -33,6 +33,12 @@ public final class VolumeMounts implements VolumeUser {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeMounts.class);
 
+    /** The label of a file system until it has all of its first files. An interrupted attempt begins again. */
+    private static final String UNFINISHED = "covey-fill";
+
+    /** Where {@code sb_fname} is in the superblock of XFS. */
+    private static final int LABEL_OFFSET = 108;
+
     private final VolumeStore store;
     private final HostPrograms programs;
     private final TaskRunner tasks;
@@ -97,18 +103,11 @@ public final class VolumeMounts implements VolumeUser {
         }
         VolumeItem volume = volumes.getFirst();
         String directory = mountPoint(volume).toString();
-        String disk = store.path(volume).toString();
-        if (isBlank(store.path(volume))) {
-            // The root directory is open to all, because many images do not run as root.
-            Path prototype = Files.writeString(Path.of(directory + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
-            try {
-                programs.output("mkfs.xfs", "-q", "-K", "-p", prototype.toString(), disk);
-            } finally {
-                Files.delete(prototype);
-            }
+
+        if (isNew(volume)) {
+            format(volume, "");
         }
-        // mount(8) reuses the loop device of a running container. A clone has its original's UUID.
-        programs.output(onHost("mount", "-t", "xfs", "-o", "loop,nouuid,nodev,discard", disk, directory));
+        mount(volume);
         try {
             String device =
                     loopDevice(volume).orElseThrow(() -> new IOException("The volume's loop device is missing."));
@@ -123,9 +122,60 @@ public final class VolumeMounts implements VolumeUser {
         }
     }
 
-    private static boolean isBlank(Path disk) throws IOException {
+    /** Gives a volume that {@link #isNew} a file system with the content of a tar file. */
+    public void fill(VolumeItem volume, Path archive) throws IOException {
+        try (VolumeStore.Locks _ = store.lock(List.of(volume))) {
+            if (!isNew(volume)) {
+                return;
+            }
+            String directory = mountPoint(volume).toString();
+            format(volume, UNFINISHED);
+            mount(volume);
+            try {
+                programs.output(onHost("tar", "--numeric-owner", "-C", directory, "-xpf", archive.toString()));
+                programs.output(onHost("xfs_io", "-c", "syncfs", "-c", "label -c", directory));
+            } finally {
+                programs.output(onHost("umount", directory));
+            }
+            if (isNew(volume)) {
+                throw new IOException("Cannot mark volume '%s' as filled.".formatted(volume.getName()));
+            }
+        }
+    }
+
+    /** The root directory is open to all, because many images do not run as root. */
+    private void format(VolumeItem volume, String label) throws IOException {
+        Path prototype = Files.writeString(Path.of(mountPoint(volume) + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
+        try {
+            programs.output(
+                    "mkfs.xfs",
+                    "-qfK",
+                    "-L",
+                    label,
+                    "-p",
+                    prototype.toString(),
+                    store.path(volume).toString());
+        } finally {
+            Files.delete(prototype);
+        }
+    }
+
+    /** mount(8) reuses the loop device of a running container. A clone has its original's UUID. */
+    private void mount(VolumeItem volume) throws IOException {
+        programs.output(onHost(
+                "mount",
+                "-t",
+                "xfs",
+                "-o",
+                "loop,nouuid,nodev,discard",
+                store.path(volume).toString(),
+                mountPoint(volume).toString()));
+    }
+
+    /** Returns whether no container has had the volume yet. Throws if it holds something other than XFS. */
+    public boolean isNew(VolumeItem volume) throws IOException {
         byte[] block = new byte[DiskFiles.BLOCK_BYTES];
-        try (FileChannel channel = FileChannel.open(disk)) {
+        try (FileChannel channel = FileChannel.open(store.path(volume))) {
             DiskFiles.read(channel, 0, block);
         }
         if (Arrays.equals(block, DiskFiles.ZEROS)) {
@@ -135,7 +185,7 @@ public final class VolumeMounts implements VolumeUser {
             throw new IOException(
                     "A container can mount only a blank volume or one with XFS, but this one holds" + " other data.");
         }
-        return false;
+        return new String(block, LABEL_OFFSET, UNFINISHED.length(), StandardCharsets.ISO_8859_1).equals(UNFINISHED);
     }
 
     /** Under systemd the agent has a mount namespace of its own, which the engine cannot see. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
@@ -227,6 +228,11 @@ public final class VolumeStore {
      * @throws InstanceException if one of them has failed
      */
     public Optional<String> whyNotReady(List<VolumeItem> volumes) throws InstanceException {
+        return whyNotReady(volumes, Set.of());
+    }
+
+    /** The same for a container, given the ids of the volumes that it may share with those that have them open. */
+    public Optional<String> whyNotReady(List<VolumeItem> volumes, Set<String> shared) throws InstanceException {
         for (VolumeItem volume : volumes) {
             Optional<String> failure = failure(volume);
             if (failure.isPresent()) {
@@ -241,7 +247,7 @@ public final class VolumeStore {
                 return Optional.of("Waiting for volume '%s'.".formatted(volume.getName()));
             }
             try {
-                if (isOpen(volume)) {
+                if (!shared.contains(volume.getId()) && isOpen(volume)) {
                     return Optional.of(
                             "Waiting for another instance to close volume '%s'.".formatted(volume.getName()));
                 }

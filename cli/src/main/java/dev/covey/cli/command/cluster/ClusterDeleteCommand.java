@@ -74,7 +74,8 @@ public final class ClusterDeleteCommand implements Runnable {
             describe(plan).forEach(output::note);
         }
         confirm.ask("Delete cluster '" + name + "'");
-        ApiReply reply = client.delete(path);
+        ApiReply reply = client.confirmingWith(losses -> confirm.askToDestroy(options, losses))
+                .delete(path);
         if (target.hasElastic()) {
             if (waitOptions.wait) {
                 new InstanceRemoval(client, ApiRequests.parseDuration(waitOptions.timeout)).awaitCluster(target.id());

@@ -1,15 +1,18 @@
 package dev.covey.cli.command.elastic;
 
 import dev.covey.cli.api.Api;
+import dev.covey.cli.apply.ClusterRun;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.OperationFollower;
+import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.command.cluster.ClusterDeleteCommand;
 import dev.covey.cli.command.cluster.ClusterLinkOptions;
 import dev.covey.cli.command.cluster.ExposureOptions;
@@ -22,6 +25,7 @@ import dev.covey.cli.output.TextTable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -87,8 +91,9 @@ public final class ClusterCommands {
 
     @Command(
             name = "create",
-            description = "Creates an elastic cluster. Its instances run behind a load balancer, on your"
-                    + " workers or in a cloud, and scale with load.")
+            description =
+                    "Creates an elastic cluster. Its instances run behind a load balancer, on your"
+                            + " workers or in a cloud, and scale with load. Without a port, it is a background worker or a job.")
     void create(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
@@ -124,6 +129,7 @@ public final class ClusterCommands {
                     + " --max-unavailable and --min-ready hold for this roll-out only.")
     void rollout(
             @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Mixin OperationFollower follow,
             @Mixin ElasticOptions elastic,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
@@ -155,7 +161,7 @@ public final class ClusterCommands {
             body.editRolloutOverride().setAll(given);
         }
         body.editRolloutOverride().mode(lazy ? "lazy" : "rolling").canary(canary);
-        ApiClient client = options.client();
+        ApiClient client = confirm.client(options);
         awaitRollout(options, follow, client.patch(client.cluster(cluster), body));
     }
 
@@ -186,10 +192,6 @@ public final class ClusterCommands {
     void history(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
-        Api.Cluster found = Api.Cluster.of(options.client().get(options.client().cluster(cluster)));
-        if (!found.hasElastic()) {
-            throw new CliException(ExitCode.CONFLICT, "This cluster is not elastic.");
-        }
         TextTable<Api.Version> table = new TextTable<>(
                 Api.Version::of,
                 version -> new TableRow()
@@ -203,7 +205,65 @@ public final class ClusterCommands {
                                 version.hasRollbackTo()
                                         ? "rollback to " + version.rollbackTo()
                                         : String.join(", ", CellFormatter.texts(version.changes()))));
-        options.output().list(OutputPrinter.items(found.elastic().versionsJson()), table, "It has no version yet.");
+        options.output()
+                .list(OutputPrinter.items(elastic(options, cluster).versionsJson()), table, "It has no version yet.");
+    }
+
+    @Command(
+            name = "run",
+            description = "Runs a command once in a new container of an elastic cluster, and exits with its exit code.")
+    int run(
+            @Mixin GlobalOptions options,
+            @Mixin WaitOptions waiting,
+            @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Parameters(
+                            index = "1..*",
+                            paramLabel = "COMMAND",
+                            description = "The program and its arguments. Defaults to a job's own command.")
+                    @Nullable
+                    List<String> command) {
+        Duration timeout = ApiRequests.parseDuration(waiting.timeout);
+        var run = new ClusterRun(
+                options.client(), options.client().cluster(cluster), command == null ? List.of() : command);
+        if (!waiting.wait) {
+            options.output()
+                    .done(
+                            run.container().json(),
+                            "The command runs in '%s'."
+                                    .formatted(
+                                            CellFormatter.text(run.container().name())));
+            return 0;
+        }
+        Api.Elastic.Run ended =
+                run.follow(new InstanceOutputPrinter(System.out, System.err), options.output()::note, clock, timeout);
+        if (!ended.hasExitCode()) {
+            throw new CliException(ExitCode.FAILED, CellFormatter.text(ended.message()));
+        }
+        return ended.exitCodeJson().asInt();
+    }
+
+    @Command(name = "runs", description = "Lists the latest runs of an elastic cluster's commands.")
+    void runs(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
+        TextTable<Api.Elastic.Run> table = new TextTable<>(
+                Api.Elastic.Run::of,
+                run -> new TableRow()
+                        .text("NAME", run.name())
+                        .text("STARTED", CellFormatter.time(run.startedAt()))
+                        .text("TRIGGER", run.trigger())
+                        .text("COMMAND", run.command())
+                        .text("RESULT", run.message()));
+        options.output()
+                .list(OutputPrinter.items(elastic(options, cluster).runsJson()), table, "It has run no command yet.");
+    }
+
+    private static Api.Elastic elastic(GlobalOptions options, String cluster) {
+        Api.Cluster shown = Api.Cluster.of(options.client().get(options.client().cluster(cluster)));
+        if (!shown.hasElastic()) {
+            throw new CliException(ExitCode.CONFLICT, "This cluster is not elastic.");
+        }
+        return shown.elastic();
     }
 
     private void awaitRollout(GlobalOptions options, OperationFollower follow, ApiReply answer) {
@@ -375,6 +435,7 @@ public final class ClusterCommands {
             @Mixin ElasticOptions elastic,
             @Mixin ExposureOptions exposure,
             @Mixin FailoverOptions failover,
+            @Mixin ConfirmOption confirm,
             @Parameters(
                             paramLabel = "CLUSTER",
                             arity = "0..1",
@@ -419,8 +480,7 @@ public final class ClusterCommands {
                 .operatorAddresses(ApiRequests.withoutEmpty(operatorAddresses));
         exposure.addTo(body);
         failover.addTo(body);
-
-        ApiClient client = options.client();
+        ApiClient client = confirm.client(options);
         String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
         if (plan) {
             options.output().plan(client.patch(path + "?plan=true", body));

@@ -7,6 +7,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.LogLines;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.json.Json;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Prints the logs of all instances and load balancers of an elastic cluster, each line after the name of its source.
@@ -84,8 +86,8 @@ final class ClusterLogs {
     }
 
     /**
-     * Returns the names, by API path, of the instances that have a worker, a running release command and the access
-     * logs.
+     * Returns the names, by API path, of the instances that have a worker, the running commands, a job's last run and
+     * the access logs.
      */
     private Map<String, String> sources() {
         Api.Elastic elastic = Api.Cluster.of(client.get(path)).elastic();
@@ -98,10 +100,10 @@ final class ClusterLogs {
                 .filter(instance -> !instance.node().isEmpty())
                 .forEach(instance ->
                         names.put(ApiRequests.of("instances", instance.id()), CellFormatter.text(instance.name())));
-        Api.Elastic.Release release = elastic.release();
-        if (release.state().equalsIgnoreCase("running")) {
-            names.put(ApiRequests.of("instances", release.instance()), CellFormatter.text(release.name()));
-        }
+        Stream.concat(
+                        elastic.runs().stream().limit(elastic.job() ? 1 : 0),
+                        elastic.runs().stream().filter(run -> run.state().equalsIgnoreCase("running")))
+                .forEach(run -> names.put(ApiRequests.of("instances", run.instance()), CellFormatter.text(run.name())));
         if (elastic.accessLog()) {
             elastic.balancers().stream()
                     .filter(balancer -> balancer.serves())

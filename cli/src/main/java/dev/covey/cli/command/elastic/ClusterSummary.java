@@ -84,6 +84,10 @@ public final class ClusterSummary {
                 Column.text("Command", "{elastic.command:words}"),
                 Column.of("Environment", "elastic.environment"),
                 Column.of("Secrets", "elastic.secrets"),
+                Column.of("Volumes", "elastic.volumes", "{name} at {path}[, {readOnly:read-only/}]"),
+                Column.text("Updates", "{elastic.stateful:in place/}"),
+                Column.text("Job", "{elastic.job:yes/}[, at {elastic.cron}][, next {elastic.nextRunAt:date}]"),
+                Column.of("Health command", "elastic.healthCommand"),
                 Column.of(
                         "Scaling",
                         "elastic",

@@ -4,6 +4,7 @@ import dev.covey.cli.api.Api;
 import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.SettingOptions;
+import dev.covey.cli.command.guests.MountArguments;
 import dev.covey.cli.command.guests.SecretOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,14 @@ final class ElasticOptions {
     @Nullable
     String login;
 
+    @ApiField({"volumes", "volumes.volume", "volumes.path", "volumes.readOnly"})
+    @Option(
+            names = "--volume",
+            paramLabel = "VOLUME:PATH[:ro]",
+            description = "Mount a volume, which makes the cluster stateful. Replaces all volumes; '' for none.")
+    @Nullable
+    List<String> volumes;
+
     @ApiField("labels")
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label to set; KEY- removes one. Repeatable.")
     List<String> labels = new ArrayList<>();
@@ -57,6 +66,11 @@ final class ElasticOptions {
         unset.forEach(variable -> body.editEnvironment().putNull(variable));
         labels.forEach(label -> SettingOptions.putLabel(body.editLabels(), label));
         secrets.addTo(body::editSecrets);
+        if (volumes != null) {
+            body.volumes(MountArguments.parse(global, volumes).stream()
+                    .map(mount -> Api.UpdateClusterRequest.Volume.of(mount.json()))
+                    .toList());
+        }
         return body;
     }
 }

@@ -7,7 +7,6 @@ import dev.covey.cli.client.TextFile;
 import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.GlobalOptions;
-import dev.covey.cli.command.NameArguments;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.command.WriteHook;
 import dev.covey.cli.output.CellFormatter;
@@ -72,9 +71,10 @@ public abstract class InstanceWrites implements WriteHook {
     /** Adds volumes to {@code covey instance create}, and waits for the instance. */
     public static final class Create extends InstanceWrites {
 
+        @ApiField({"volumes", "volumes.volume", "volumes.path", "volumes.readOnly"})
         @Option(
                 names = "--volume",
-                paramLabel = "VOLUME[:PATH]",
+                paramLabel = "VOLUME[:PATH[:ro]]",
                 description = "Attach a volume; a container mounts it at PATH.")
         List<String> volumes = new ArrayList<>();
 
@@ -85,13 +85,7 @@ public abstract class InstanceWrites implements WriteHook {
         @Override
         public void complete(GlobalOptions options, ObjectNode body) {
             super.complete(options, body);
-            List<Api.CreateInstanceRequest.Volume> mounts = new ArrayList<>();
-            for (String volume : volumes) {
-                String[] parts = new NameArguments(options, "volumes").splitPath(volume);
-                mounts.add(new Api.CreateInstanceRequest.Volume()
-                        .volume(parts[0])
-                        .path(parts.length > 1 ? parts[1] : null));
-            }
+            List<Api.CreateInstanceRequest.Volume> mounts = MountArguments.parse(options, volumes);
             Api.CreateInstanceRequest.of(body).volumes(mounts.isEmpty() ? null : mounts);
         }
 

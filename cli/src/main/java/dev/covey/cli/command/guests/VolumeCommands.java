@@ -77,11 +77,15 @@ public final class VolumeCommands {
             @Parameters(index = "1", paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String instance,
             @Option(names = "--path", paramLabel = "DIRECTORY", description = "Where a container mounts it.") @Nullable
-                    String path) {
+                    String path,
+            @Option(names = "--read-only", description = "The container can only read it.") boolean readOnly) {
         ApiReply changed = options.client()
                 .post(
                         ApiRequests.of(ALL, name) + ":attach",
-                        new Api.AttachVolumeRequest().instance(instance).path(path));
+                        new Api.AttachVolumeRequest()
+                                .instance(instance)
+                                .path(path)
+                                .readOnly(readOnly ? true : null));
         options.output()
                 .done(
                         changed,

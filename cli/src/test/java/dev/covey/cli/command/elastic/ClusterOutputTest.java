@@ -3,6 +3,7 @@ package dev.covey.cli.command.elastic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.cli.api.Api;
+import dev.covey.cli.output.LogLines;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;

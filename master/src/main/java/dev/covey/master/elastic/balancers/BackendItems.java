@@ -42,6 +42,7 @@ public final class BackendItems {
                 .setHealthIntervalSeconds(policy.healthIntervalSeconds())
                 .setHealthTimeoutSeconds(policy.healthTimeoutSeconds())
                 .setStickyCookie(policy.stickySessions() ? "covey-" + balancer.cluster() : "")
+                .setHoldsRequests(balancer.holdsRequests())
                 .setHttp2(policy.http2())
                 .setCompression(policy.compression())
                 .setAccessLog(policy.accessLog())

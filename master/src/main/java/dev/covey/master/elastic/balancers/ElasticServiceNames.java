@@ -29,7 +29,8 @@ public record ElasticServiceNames() implements ServiceNames {
     public List<NamedService> below(String domain, Resources resources) {
         return resources.list(CoreKinds.CLUSTER).stream()
                 .filter(cluster -> ElasticSpec.of(cluster.spec())
-                        .filter(spec -> !spec.runsInCloud())
+                        .filter(spec -> !spec.runsInCloud()
+                                && (spec.usesWorkerBalancers() || spec.vpn().isPresent()))
                         .isPresent())
                 .<NamedService>map(cluster -> new Service(cluster.id(), ElasticNames.label(cluster, domain), resources))
                 .filter(service -> service.label().matches(ElasticSpec.LABEL))

@@ -57,7 +57,7 @@ public enum ElasticWorkload implements WorkloadKind {
         return switch (this) {
             case INSTANCE ->
                 resources.list(GuestKinds.WORKER_INSTANCE).stream()
-                        .filter(instance -> instance.spec().owner().isPresent())
+                        .filter(instance -> !instance.spec().keepsData())
                         .filter(instance -> instance.status()
                                 .filter(status -> status.node().equals(node))
                                 .isPresent())

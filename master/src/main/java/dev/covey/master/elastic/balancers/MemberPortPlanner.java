@@ -34,7 +34,7 @@ public record MemberPortPlanner(Resources resources) {
         Map<String, List<String>> proxies = new TreeMap<>();
         for (Resource<ClusterSpec, ClusterStatus> cluster : resources.list(CoreKinds.CLUSTER)) {
             ElasticSpec.of(cluster.spec())
-                    .filter(ElasticSpec::usesWorkerBalancers)
+                    .filter(ElasticSpec::runsApplication)
                     .ifPresent(spec ->
                             proxies.put(cluster.id(), spec.listener().clients().trustedProxies()));
         }

@@ -118,6 +118,7 @@ public record ChangeElasticCluster(
         // The settings of a finished roll-out have no effect, so dropping them is no change.
         ElasticSpec effective = unfinished ? was : was.overridingRollout(Optional.empty());
         if (!spec.equals(effective) || !next.equals(old.meta())) {
+            StatefulClusters.check(context.resources(), cluster, spec, builder);
             builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
                     .update(old, next.next(), new ElasticClusterSpec(spec));
         }

@@ -70,6 +70,7 @@ public record CreateElasticCluster(
         new FloatingAddresses(context.resources())
                 .requireOwnRouterId(cluster, spec.listener().floatingAddress());
         TransactionBuilder builder = track(operation, name, new Parameters(cluster, spec.version(), true), context);
+        StatefulClusters.check(context.resources(), cluster, spec, builder);
         builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
                 .create(labels.of(ResourceMeta.first(cluster, name, context.now())), new ElasticClusterSpec(spec));
         return CommandPlan.of(builder, new Key(CoreKinds.OPERATION, operation), "name " + name);

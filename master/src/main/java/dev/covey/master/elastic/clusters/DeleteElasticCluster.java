@@ -36,6 +36,7 @@ public record DeleteElasticCluster(String cluster, OptionalLong revision) implem
         Resource<ClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         TransactionBuilder builder = context.newTransaction().delete(old);
+        StatefulClusters.requireNoMigration(context.resources(), cluster, builder);
         SiteDirectory sites = new SiteDirectory(context.resources());
         sites.checkRemoval(sites.domainsOf(cluster));
         sites.domainsOf(cluster).forEach(builder::delete);

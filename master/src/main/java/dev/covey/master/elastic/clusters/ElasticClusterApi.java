@@ -9,6 +9,7 @@ import dev.covey.master.cluster.settings.FleetEndpoints;
 import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.instances.InstanceKind;
+import dev.covey.master.guests.instances.InstanceView;
 import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
@@ -35,6 +36,7 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -99,7 +101,33 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
                         .conditional()
                         .orOperation(),
                 call -> handler.rollBack(call, requireElastic(call).id())));
+        api.add(runEndpoint());
     }
+
+    private ApiEndpoint runEndpoint() {
+        return ApiEndpoint.writes(
+                RequestMethod.POST,
+                FleetEndpoints.ONE + ":run",
+                AccessLevel.OPERATOR,
+                new EndpointDoc(
+                        TAG,
+                        "Runs a command once in a new container of an elastic cluster. The cluster's runs show the outcome.",
+                        EndpointDoc.Payload.of(StartRunRequest.class),
+                        201,
+                        EndpointDoc.Payload.of(InstanceView.class)),
+                call -> executor.create(
+                        call,
+                        new StartRun(
+                                requireElastic(call).id(),
+                                call.body(StartRunRequest.class).command().orElse(List.of()))));
+    }
+
+    /**
+     * The request to run a command.
+     *
+     * @param command The program and its arguments. Default: a job's own command.
+     */
+    record StartRunRequest(Optional<List<String>> command) {}
 
     private Resource<ClusterSpec, ClusterStatus> requireElastic(ApiCall call) {
         return elastic(call)
@@ -113,7 +141,7 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
 
     private static ClusterView view(Resource<?, ?> resource, ElasticClusterSpec spec, ViewContext context) {
         ElasticState state = ElasticState.of(context.resources().view(), resource.id())
-                .orElseGet(() -> ElasticState.first(spec.definition().scale().minSize()));
+                .orElseGet(() -> ElasticState.first(spec.definition().initialSize()));
         return ClusterView.ofWorkload(
                 resource,
                 spec,

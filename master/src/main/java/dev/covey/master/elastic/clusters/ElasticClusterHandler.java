@@ -237,7 +237,9 @@ public final class ElasticClusterHandler {
                 : elastic.usesWorkerBalancers()
                         ? "Port %d and its domains no longer lead to it on the workers that load-balance it."
                                 .formatted(elastic.listener().port())
-                        : "Users are served by the other workers of its route.";
+                        : elastic.runsApplication()
+                                ? "Its volumes are kept."
+                                : "Users are served by the other workers of its route.";
         return PlanView.deletion(
                 removes,
                 List.of(

@@ -11,8 +11,9 @@ import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.HeldStack;
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.ObservedStack;
-import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.guests.instances.GuestView;
 import dev.covey.master.guests.instances.InstanceView;
 import dev.covey.master.guests.instances.LaunchFields;
 import dev.covey.master.guests.networks.NetworkDirectory;
@@ -22,11 +23,13 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.JobPolicy;
 import dev.covey.model.elastic.LifecyclePolicy;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.HealthCommand;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.PulledImage;
@@ -44,6 +47,9 @@ import java.util.function.Predicate;
  * @param version The version that new instances get.
  * @param versions The kept versions, newest first.
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
+ * @param stateful Whether its one instance keeps its data, and is updated in place.
+ * @param runs The latest runs of commands, newest first.
+ * @param nextRunAt When a job's schedule is next due.
  * @param rollout The settings of a roll-out that has none of its own.
  * @param rolloutOverride The settings of the unfinished roll-out, if it has its own.
  * @param rebalance Whether instances are moved to keep them spread over zones and workers.
@@ -70,6 +76,14 @@ public record ElasticView(
         @FlattenedFields ScalingPolicy scale,
         @FlattenedFields ElasticSpec.ListenerSpec listener,
         @FlattenedFields LifecyclePolicy lifecycle,
+        @FlattenedFields JobPolicy jobs,
+        @FlattenedFields HealthCommand health,
+        List<GuestView.MountView> volumes,
+        boolean stateful,
+        String together,
+        List<String> aliases,
+        List<JobRun> runs,
+        Optional<Instant> nextRunAt,
         @FlattenedFields ElasticSettings.BastionSettings bastionSettings,
         @FlattenedFields ElasticSettings.ElasticVpnSettings vpn,
         RolloutPolicy rollout,
@@ -80,7 +94,7 @@ public record ElasticView(
         Optional<StackState> stack,
         List<String> internalNames,
         Optional<FloatingAddresses.FloatingAddressState> floating,
-        Optional<ReleaseRun> release,
+        Optional<JobRun> release,
         int size,
         int healthy,
         List<ElasticState.Decision> decisions,
@@ -158,12 +172,7 @@ public record ElasticView(
                 cloud,
                 context.name(ElasticKinds.CLOUD, cloud),
                 LaunchFields.of(spec.member(), context),
-                context.resources()
-                        .get(GuestKinds.IMAGE, spec.member().image())
-                        .flatMap(image -> image.spec().pulled())
-                        .filter(PulledImage::automatic)
-                        .map(pulled -> context.name(GuestKinds.SECRET, pulled.login()))
-                        .orElse(""),
+                loginOf(spec, context),
                 size.map(FlavorSpec::cpuMillis),
                 size.map(FlavorSpec::memoryBytes),
                 size.map(FlavorSpec::diskBytes),
@@ -176,6 +185,14 @@ public record ElasticView(
                 settings.scale(),
                 settings.listener(),
                 settings.lifecycle(),
+                spec.jobs(),
+                settings.template().health(),
+                GuestView.MountView.of(spec.member(), context.resources()),
+                spec.stateful(),
+                settings.template().together(),
+                spec.aliases(),
+                JobRun.list(context.resources().view(), id),
+                state.nextRun().map(ElasticState.NextRun::at),
                 settings.bastion(),
                 settings.vpn(),
                 settings.rollout(),
@@ -204,6 +221,15 @@ public record ElasticView(
                 spec.bastion().map(_ -> bastionOf(id, stack, context)),
                 domainsOf(id, context),
                 balancersOf(id, spec, stack, context));
+    }
+
+    private static String loginOf(ElasticSpec spec, ViewContext context) {
+        return context.resources()
+                .get(GuestKinds.IMAGE, spec.member().image())
+                .flatMap(image -> image.spec().pulled())
+                .filter(PulledImage::automatic)
+                .map(pulled -> context.name(GuestKinds.SECRET, pulled.login()))
+                .orElse("");
     }
 
     private static List<Resource<InstanceSpec, InstanceStatus>> owned(

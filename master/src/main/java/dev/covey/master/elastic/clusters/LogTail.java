@@ -21,13 +21,13 @@ record LogTail(NodeRequestBroker broker) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Returns the last lines, or one that says why they are missing. Blocks. */
-    List<String> lastLines(String node, String instance) throws InterruptedException {
+    List<String> lastLines(String node, String instance, int version) throws InterruptedException {
         if (node.isEmpty()) {
             return List.of();
         }
         NodeRequest.Builder request = NodeRequest.newBuilder()
                 .setInstance(instance)
-                .setReadLog(ReadLog.newBuilder().setLines(LINES));
+                .setReadLog(ReadLog.newBuilder().setLines(LINES).setVersion(version));
         try (NodeRequestBroker.ActiveRequest reading = broker.ask(node, request)) {
             List<String> lines =
                     read(reading).lines().filter(line -> !line.isBlank()).toList();

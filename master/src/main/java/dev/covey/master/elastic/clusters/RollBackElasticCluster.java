@@ -16,6 +16,7 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.json.Json;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
@@ -87,6 +88,11 @@ public record RollBackElasticCluster(
             then.options().size().ifPresent(size -> patch.setAll(Json.tree(size)));
             patch.put("instancePort", target.instancePort());
         });
+        // An earlier version must not hide the data of today.
+        patch.remove(List.of("volumes", "stateful", "together"));
+        if (current.listener().port() == 0 || target.instancePort() == 0) {
+            patch.remove("instancePort");
+        }
         patch.putObject(RolloutOverride.FIELD).put("mode", "rolling");
         return patch;
     }

@@ -7,7 +7,7 @@ import dev.covey.master.elastic.control.ReleasePlanner;
 import dev.covey.master.elastic.control.VersionHistory;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Presence;
-import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.requests.NodeRequestBroker;
@@ -93,6 +93,7 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
                 throw explain(
                         context,
                         failure.get(),
+                        version,
                         state.flatMap(s -> s.failedRelease(version)).isPresent());
             }
             Optional<String> end = state.flatMap(s -> end(spec, asked, s));
@@ -100,7 +101,10 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
                 end = state.flatMap(s -> canaryResult(resources, id, spec, s));
             }
             if (end.isPresent()) {
-                return end.get() + (state.orElseThrow().hasProven(version) ? awaitBalancers(context, id) : "");
+                return end.get()
+                        + (spec.usesWorkerBalancers() && state.orElseThrow().hasProven(version)
+                                ? awaitBalancers(context, id)
+                                : "");
             }
             String reason = state.map(s -> s.status().why()).orElse("");
             if (!reason.equals(lastReason) && !reason.isEmpty()) {
@@ -148,15 +152,14 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
     }
 
     /** Logs the end of the release command's output, and returns whether the command has ended. */
-    private boolean logRelease(JobContext context, Optional<ReleaseRun> latest, int version)
-            throws InterruptedException {
-        Optional<ReleaseRun> ended =
-                latest.filter(run -> run.version() == version && run.state() != ReleaseRun.ReleaseState.RUNNING);
+    private boolean logRelease(JobContext context, Optional<JobRun> latest, int version) throws InterruptedException {
+        Optional<JobRun> ended =
+                latest.filter(run -> run.version() == version && run.state() != JobRun.RunState.RUNNING);
         if (ended.isPresent()) {
             new LogTail(broker)
-                    .lastLines(ended.get().node(), ended.get().instance())
+                    .lastLines(ended.get().node(), ended.get().instance(), version)
                     .forEach(context::log);
-            if (ended.get().state() == ReleaseRun.ReleaseState.SUCCEEDED) {
+            if (ended.get().state() == JobRun.RunState.SUCCEEDED) {
                 context.log(ended.get().message());
             }
         }
@@ -164,10 +167,12 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
     }
 
     /** Logs the end of the failed instance's output. That of a release command is in the log already. */
-    private ProblemException explain(JobContext context, ClusterVersion.Failure failure, boolean ofRelease)
+    private ProblemException explain(JobContext context, ClusterVersion.Failure failure, int version, boolean ofRelease)
             throws InterruptedException {
         if (!ofRelease) {
-            new LogTail(broker).lastLines(failure.node(), failure.instance()).forEach(context::log);
+            new LogTail(broker)
+                    .lastLines(failure.node(), failure.instance(), version)
+                    .forEach(context::log);
         }
         return failed(ofRelease ? "release_failed" : "rollout_given_up", failure.message());
     }
@@ -182,7 +187,10 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
             return Optional.of(superseded);
         }
         if (state.hasProven(version)) {
-            return Optional.of(ElasticStatusBuilder.instancesAre(state.healthy()) + " healthy");
+            return Optional.of(
+                    spec.jobs().job()
+                            ? "The job is ready to run"
+                            : ElasticStatusBuilder.instancesAre(state.healthy()) + " healthy");
         }
         boolean lazy = spec.rollout().mode() == RolloutPolicy.Mode.LAZY;
         return lazy

@@ -5,8 +5,10 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.platform.claims.HostUsage;
 import dev.covey.model.Key;
 import dev.covey.model.NoStatus;
@@ -76,6 +78,7 @@ public final class ElasticController implements Controller {
                 ObservedNode.PREFIX,
                 HostUsage.PREFIX,
                 ObservedBalancer.PREFIX,
+                ObservedInstance.PREFIX,
                 ObservedStack.PREFIX);
     }
 
@@ -90,6 +93,7 @@ public final class ElasticController implements Controller {
                 ControllerOutput.rows(Key.specPrefix(CoreKinds.CLUSTER)),
                 ControllerOutput.rows(Key.specPrefix(ElasticKinds.LOAD_BALANCER)),
                 ControllerOutput.rows(ClusterVersion.PREFIX),
+                ControllerOutput.rows(JobRun.PREFIX),
                 ControllerOutput.rows(ElasticState.PREFIX));
     }
 
@@ -173,6 +177,7 @@ public final class ElasticController implements Controller {
                 .get(ElasticState.row(key))
                 .ifPresent(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
         new VersionHistory(context.untrackedView(), key).deleteAll(builder);
+        JobRun.list(context.untrackedView(), key).forEach(run -> builder.delete(run.row(key)));
         return ReconcilePlan.of(builder, "the cluster is gone");
     }
 
@@ -180,7 +185,7 @@ public final class ElasticController implements Controller {
      * The resources that an elastic cluster owns.
      *
      * @param instances all instances, whatever their owner
-     * @param members this cluster's instances, without bastions and release commands
+     * @param members this cluster's instances, without bastions and runs of commands
      */
     record OwnedResources(
             List<Resource<InstanceSpec, InstanceStatus>> instances,

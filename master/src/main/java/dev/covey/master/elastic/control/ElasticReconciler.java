@@ -11,7 +11,7 @@ import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Version;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
-import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.SpreadState;
 import dev.covey.master.guests.networks.IpAddressAllocator;
 import dev.covey.model.DisplayNames;
@@ -73,6 +73,8 @@ final class ElasticReconciler {
     private final ElasticMetrics history;
     private final TransactionBuilder builder;
     private final VersionHistory versions;
+    private final JobScheduler jobs;
+    private final InPlaceUpdater inPlace;
 
     ElasticReconciler(
             Resource<ClusterSpec, ClusterStatus> cluster,
@@ -85,7 +87,7 @@ final class ElasticReconciler {
         this.cluster = cluster;
         ElasticSpec stored = ElasticSpec.of(cluster.spec()).orElseThrow();
         this.before = ElasticState.of(resources.view(), cluster.id())
-                .orElseGet(() -> ElasticState.first(stored.scale().minSize()));
+                .orElseGet(() -> ElasticState.first(stored.initialSize()));
         this.spec = RolloutOverride.isUnfinished(resources, cluster.id(), stored, before)
                 ? stored
                 : stored.overridingRollout(Optional.empty());
@@ -96,19 +98,27 @@ final class ElasticReconciler {
         this.history = history;
         this.builder = builder;
         this.versions = new VersionHistory(resources.view(), cluster.id());
+        this.jobs = new JobScheduler(new JobRuns(cluster, resources, context.time()), context, builder);
+        this.inPlace = new InPlaceUpdater(spec, before, all, resources);
     }
 
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
     ReconcilePlan plan(int most) {
-        ReleasePlanner release = new ReleasePlanner(cluster, before, resources, context);
-        Optional<ReleaseRun> run = release.reconcile(builder);
+        List<JobRun> ended = jobs.runs().finish(builder);
+        jobs.reportFailures(ended);
+        ReleasePlanner release = new ReleasePlanner(jobs.runs(), before, context);
+        Optional<JobRun> run = release.reconcile(ended, builder);
         if (run.isPresent()) {
-            boolean failed = run.get().state() == ReleaseRun.ReleaseState.FAILED;
+            boolean failed = run.get().state() == JobRun.RunState.FAILED;
             event(
                     failed ? Severity.WARNING : Severity.NOTICE,
                     "cluster_release",
                     "'%s': %s".formatted(cluster.name(), run.get().message()));
             return save(before.with(run.get()), Optional.empty());
+        }
+        Optional<ElasticState> updating = inPlace.reconcile(context.time(), builder);
+        if (updating.isPresent()) {
+            return save(updating.get(), Optional.empty());
         }
         ObservedMembers observedMembers = new ObservedMembers(cluster.id(), resources, all, before, context.time());
         List<ElasticMember> members =
@@ -136,7 +146,7 @@ final class ElasticReconciler {
         Version wanted = new Version(spec.version(), spec.member());
         SpreadRebalancer.Result spread =
                 new SpreadRebalancer(resources, spec, members, context.time()).next(before.spread(), sized.size());
-        ReplicaPlanner.Steps steps = steps(sized.size(), members, refused, spread.state());
+        ReplicaPlanner.Steps steps = inPlace.restrict(steps(sized.size(), members, refused, spread.state()));
         Set<String> removed = steps.remove().stream().limit(most).collect(Collectors.toUnmodifiableSet());
         all.members().stream().filter(m -> removed.contains(m.id())).forEach(builder::delete);
         members.stream()
@@ -155,7 +165,7 @@ final class ElasticReconciler {
         Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
         Set<String> outOfService = new HashSet<>(leaving.keySet());
         outOfService.addAll(drains.state().suspended().keySet());
-        boolean reached = !spec.usesWorkerBalancers()
+        boolean reached = !spec.runsApplication()
                 || new LoadBalancerPlanner(cluster, resources, all, context, builder)
                         .reconcile(
                                 BackendItems.withHealthHost(resources, cluster.id(), spec.listener()),
@@ -178,26 +188,38 @@ final class ElasticReconciler {
                 leaving,
                 seen(members, removed),
                 reached
-                        ? explained(statusBuilder.status(warnings, all, observedMembers.fault()), notice, members)
+                        ? explained(
+                                jobs.failure()
+                                        .orElseGet(() -> statusBuilder.status(warnings, all, observedMembers.fault())),
+                                notice,
+                                members)
                         : statusBuilder.withoutLoadBalancer(),
                 statusBuilder.healthyCount(),
                 refusal,
                 spread.state(),
                 drains.state(),
-                before.release());
+                before.release(),
+                jobs.reconcile(before.nextRun()));
     }
 
+    /** An update in place has no old instance whose removal would wait for {@code minReady}. */
     private boolean isSteady(List<ElasticMember> members) {
-        return !spec.usesWorkerBalancers()
+        Duration ready = Duration.ofSeconds(
+                spec.stateful() && before.proven().isPresent() ? spec.rollout().minReady() : 0);
+        return !spec.runsApplication()
+                || spec.jobs().job()
                 || members.stream()
                         .anyMatch(member -> member.version() == spec.version()
-                                && member.seen().isSteady(context.time()));
+                                && member.seen().isSteady(context.time())
+                                && member.hasBeen(ElasticState.Presence.HEALTHY, ready, context.time()));
     }
 
     /** Adds what the cluster is waiting for: the release command, or the deadline of an instance. */
     private ClusterStatus explained(ClusterStatus status, Optional<String> release, List<ElasticMember> members) {
         Optional<String> deadline = members.stream()
-                .filter(m -> m.stays() && m.hasBeen(ElasticState.Presence.SILENT, NOTICE_AFTER, context.time()))
+                .filter(m -> !spec.stateful()
+                        && m.stays()
+                        && m.hasBeen(ElasticState.Presence.SILENT, NOTICE_AFTER, context.time()))
                 .findFirst()
                 .map(m -> DeadlineNotice.pending(name(m), m, spec.lifecycle()));
         String why = Stream.of(release, Optional.of(status.why()), deadline)
@@ -228,11 +250,16 @@ final class ElasticReconciler {
     /** Makes the last proven version the wanted one. The next pass replaces the failed instances. */
     private ElasticState rollBack(String message) {
         Version proven = before.proven().orElseThrow();
-        ElasticSpec restored = spec.rolledBack(proven.number(), proven.member())
-                .withListener(spec.listener().withInstancePort(instancePort(proven)));
+        ElasticSpec restored = spec.rolledBack(proven.number(), proven.member()).withListener(listenerOf(proven));
         builder.update(cluster, new ElasticClusterSpec(restored));
         event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
         return before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message));
+    }
+
+    /** A version without a port has no load balancer. */
+    private ElasticSpec.ListenerSpec listenerOf(Version version) {
+        int port = instancePort(version);
+        return port == 0 ? spec.listener().withPort(0) : spec.listener().withInstancePort(port);
     }
 
     /** Returns the port that a version's instances listen on. In a cloud, all versions have the same. */
@@ -261,6 +288,9 @@ final class ElasticReconciler {
     }
 
     private ElasticState.Decision size(List<ElasticMember> members) {
+        if (spec.jobs().job()) {
+            return new ElasticState.Decision(context.time(), 0, 0, "");
+        }
         ScalingPolicy policy = spec.scale().at(context.time());
         Map<String, List<List<InstanceLoadSource.Point>>> points = new HashMap<>();
         Map<String, List<InstanceLoadSource.Point>> waits = new HashMap<>();
@@ -319,12 +349,13 @@ final class ElasticReconciler {
                 number++;
             }
             String id = context.id(cluster.id() + " " + number);
-            InstanceSpec instance = wanted.member()
-                    .ownedBy(
-                            new InstanceSpec.MemberOwner(cluster.id(), wanted.number()),
-                            port(ports, id, instancePort(wanted)),
-                            addresses.map(a -> a.next(id)).orElse(""))
-                    .running(spec.vpn().isEmpty());
+            var owner = new InstanceSpec.MemberOwner(cluster.id(), wanted.number());
+            String address = addresses.map(a -> a.next(id)).orElse("");
+            InstanceSpec instance = spec.runsApplication() && instancePort(wanted) == 0
+                    ? wanted.member().onWorker().orElseThrow().ownedBy(owner, List.of(), address)
+                    : wanted.member()
+                            .ownedBy(owner, port(ports, id, instancePort(wanted)), address)
+                            .running(spec.vpn().isEmpty());
             builder.create(ResourceMeta.first(id, base + "-" + number, context.time()), instance);
         }
         return number;
@@ -391,7 +422,7 @@ final class ElasticReconciler {
             event(Severity.NOTICE, "rollout_done", "All instances of '%s' are updated.".formatted(cluster.name()));
         }
         boolean bad = after.status().state() == ClusterStatus.State.DEGRADED;
-        if (bad != (before.status().state() == ClusterStatus.State.DEGRADED)) {
+        if (!spec.jobs().job() && bad != (before.status().state() == ClusterStatus.State.DEGRADED)) {
             event(
                     bad ? Severity.WARNING : Severity.NOTICE,
                     "cluster_state",

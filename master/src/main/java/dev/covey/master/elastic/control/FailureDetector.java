@@ -1,11 +1,12 @@
 package dev.covey.master.elastic.control;
 
 import dev.covey.master.guests.groups.ElasticState;
-import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.SecretBinding;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
@@ -36,7 +37,7 @@ record FailureDetector(ElasticSpec spec, ElasticState state, Resources resources
             return Optional.empty();
         }
         Optional<InstanceSpec> restored = state.proven().map(ElasticState.Version::member);
-        Optional<ReleaseRun> release = state.failedRelease(spec.version());
+        Optional<JobRun> release = state.failedRelease(spec.version());
         if (release.isPresent()) {
             return release.map(run -> new ClusterVersion.Failure(
                     RollbackNotice.message(resources, spec, restored, run), run.instance(), run.node()));
@@ -78,11 +79,17 @@ record FailureDetector(ElasticSpec spec, ElasticState state, Resources resources
     }
 
     private boolean isUnstartable(ElasticMember member) {
-        boolean moved = resources
-                .require(GuestKinds.INSTANCE, member.id())
-                .status()
-                .filter(status -> !status.before().isEmpty())
-                .isPresent();
+        var instance = resources.require(GuestKinds.INSTANCE, member.id());
+        if (instance.spec().updatesInPlace() && state.proven().isPresent()) {
+            // It has run here before, and no other worker will try it.
+            return member.seen().crashCount() == 0
+                    && member.hasBeen(ElasticState.Presence.SILENT, SECOND_WORKER_TIMEOUT, now)
+                    && instance.status()
+                            .filter(status -> status.state() == InstanceStatus.State.FAILED)
+                            .isPresent();
+        }
+        boolean moved =
+                instance.status().filter(status -> !status.before().isEmpty()).isPresent();
         return member.hasBeen(ElasticState.Presence.SILENT, moved ? SECOND_WORKER_TIMEOUT : FIRST_WORKER_TIMEOUT, now)
                 && ObservedInstance.of(resources.view(), member.id())
                         .filter(report -> report.node().equals(member.worker()) && report.neverStarted())

@@ -1,5 +1,6 @@
 package dev.covey.master.elastic.control;
 
+import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.balancers.BalancerReplicas;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.elastic.control.ElasticController.OwnedResources;
@@ -8,6 +9,7 @@ import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ElasticSpec.ListenerSpec;
 import dev.covey.model.elastic.LoadBalancerSpec;
 import dev.covey.model.elastic.LoadBalancerSpec.Member;
@@ -33,20 +35,27 @@ record LoadBalancerPlanner(
         TransactionBuilder builder) {
 
     /**
-     * Creates, updates and deletes load balancers; returns whether any remain.
+     * Creates, updates and deletes load balancers; returns false if the cluster needs one and has none.
      *
      * @param leaving ids of draining instances
      * @param gone ids of instances being deleted
      */
     boolean reconcile(ListenerSpec spec, Set<String> leaving, Set<String> gone) {
+        if (spec.port() == 0) {
+            if (new BalancerDrainer(resources, situation.time()).closeAll(all.balancers(), builder)) {
+                all.balancers().forEach(builder::delete);
+            }
+            return true;
+        }
         SiteDirectory sites = new SiteDirectory(resources);
         var domains = sites.domainsOf(cluster.id());
         List<ServedDomain> served = SiteDirectory.served(domains);
         String account = sites.account(domains);
         LoadBalancerSpec.Site site = sites.site(cluster, !domains.isEmpty());
-        Function<String, LoadBalancerSpec> on =
-                node -> new LoadBalancerSpec(cluster.id(), node, spec, members(node, leaving, gone), served, account)
-                        .withSite(site);
+        Function<String, LoadBalancerSpec> on = node -> new LoadBalancerSpec(
+                        cluster.id(), node, spec, members(node, leaving, gone), served, account)
+                .withSite(site)
+                .withHoldsRequests(ElasticSpec.of(cluster.spec()).orElseThrow().stateful());
         return new BalancerReplicas(resources, situation, builder)
                 .reconcile(cluster.id(), cluster.name(), all.balancers(), on);
     }
@@ -55,7 +64,7 @@ record LoadBalancerPlanner(
     private List<Member> members(String node, Set<String> leaving, Set<String> gone) {
         Optional<NodeSpec> from = resources.get(CoreKinds.NODE, node).map(Resource::spec);
         return all.members().stream()
-                .filter(i -> !gone.contains(i.id()))
+                .filter(i -> !gone.contains(i.id()) && !i.spec().ports().isEmpty())
                 .flatMap(i -> member(i, from, leaving.contains(i.id())).stream())
                 .sorted(Comparator.comparing(Member::instance))
                 .toList();

@@ -2,6 +2,7 @@ package dev.covey.master.elastic.control;
 
 import dev.covey.master.guests.groups.DrainState;
 import dev.covey.master.guests.instances.tasks.StartSnapshot;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -75,10 +76,15 @@ final class MemberDrainer {
             Optional<MemberRequest> request = instance.pendingRequest();
             if (request.isPresent()) {
                 follow(member, request.get());
+            } else if (instance.updatesInPlace()
+                    && hangs(member)
+                    && InstanceMigration.active(resources.view(), member.id()).isEmpty()) {
+                updates.put(
+                        member.id(), instance.withRequest(Optional.of(new MemberRequest(MemberAction.RESTART, now))));
             } else if (snapshots.contains(member.id()) && isLast(member)) {
                 // A pause only delays its requests, whereas a drain would refuse them.
                 ready.add(member.id());
-            } else if (spec.usesWorkerBalancers() && (snapshots.contains(member.id()) || !instance.running())) {
+            } else if (spec.runsApplication() && (snapshots.contains(member.id()) || !instance.running())) {
                 suspend(member);
             }
         }
@@ -88,11 +94,22 @@ final class MemberDrainer {
         return new Result(new DrainState(suspended, ready), leave, replaceFirst);
     }
 
+    /** A slow start is left alone: a database may be recovering, and would have to begin again. */
+    private boolean hangs(ElasticMember member) {
+        var instance = instance(member.id());
+        return !member.seen().starting()
+                && member.isOverdue(spec.lifecycle(), now)
+                && instance.spec().running()
+                && instance.status()
+                        .filter(status -> status.state() == InstanceStatus.State.RUNNING)
+                        .isPresent();
+    }
+
     private void follow(ElasticMember member, MemberRequest request) {
         boolean deletes = request.action() == MemberAction.DELETE;
         boolean mayWait = isLast(member)
                 && now.isBefore(request.at().plus(spec.lifecycle().timeout(true)));
-        if (deletes && mayWait) {
+        if (deletes && mayWait && !spec.stateful()) {
             replaceFirst.add(member.id());
         } else if (deletes) {
             leave.add(member.id());
@@ -107,7 +124,8 @@ final class MemberDrainer {
         Instant since = before.suspended().getOrDefault(member.id(), now);
         suspended.put(member.id(), since);
         serving.remove(member.id());
-        if (member.isDrained(since, spec.listener().drainTimeout(), now)) {
+        // The load balancers of a stateful cluster hold new requests only once the member has stopped.
+        if (spec.stateful() || member.isDrained(since, spec.listener().drainTimeout(), now)) {
             ready.add(member.id());
         }
     }

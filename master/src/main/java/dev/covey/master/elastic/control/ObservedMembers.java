@@ -9,6 +9,7 @@ import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedBalancer.Health;
 import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -117,7 +118,7 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 .flatMap(front -> Optional.ofNullable(front.get(instance.id())).stream())
                 .toList();
         Optional<Seen> was = Optional.ofNullable(before.seen().get(instance.id()));
-        Presence is = presence(instance, healthReports, was);
+        Presence is = fromWorker(instance, was).orElseGet(() -> presence(instance, healthReports, was));
         boolean starting = is == Presence.SILENT && isStarting(instance, was);
         Instant since = was.filter(seen -> seen.presence() == is && seen.starting() == starting)
                 .map(Seen::since)
@@ -131,11 +132,37 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 instance.meta().createdAt(),
                 new Seen(is, since, starting, crashes(instance, was)),
                 Optional.ofNullable(before.leaving().get(instance.id())),
-                isDisplaced(instance) || isUnmanaged(instance),
+                !instance.spec().updatesInPlace() && (isDisplaced(instance) || isUnmanaged(instance)),
                 instance.meta().labels().containsKey(PROTECTED),
-                !healthReports.isEmpty() && healthReports.stream().allMatch(o -> o == Health.IDLE),
+                instance.spec().ports().isEmpty()
+                        || (!healthReports.isEmpty() && healthReports.stream().allMatch(o -> o == Health.IDLE)),
                 inTouchSince,
                 instance.status().map(InstanceStatus::node).orElse(""));
+    }
+
+    /** Returns the health that follows from the report of an instance's worker, whatever the load balancers say. */
+    private Optional<Presence> fromWorker(Resource<InstanceSpec, InstanceStatus> instance, Optional<Seen> was) {
+        Optional<InstanceStatus> status = instance.status();
+        Optional<ObservedInstance> report = ObservedInstance.of(resources.view(), instance.id())
+                .filter(each -> status.map(InstanceStatus::node).equals(Optional.of(each.node())));
+        boolean running = status.filter(each -> each.state() == InstanceStatus.State.RUNNING)
+                .isPresent();
+        // Until the worker has replaced the container, all reports are about the previous version.
+        if (instance.spec().updatesInPlace()
+                && was.filter(seen -> seen.presence() == Presence.HEALTHY).isEmpty()) {
+            boolean unaware = status.flatMap(InstanceStatus::applied)
+                    .filter(applied -> applied.generation() < instance.meta().generation())
+                    .isPresent();
+            boolean switched = report.flatMap(ObservedInstance::version)
+                    .equals(instance.spec().owner().flatMap(InstanceSpec.Owner::memberVersion));
+            if (!switched && (running || unaware)) {
+                return was.map(Seen::presence).or(() -> Optional.of(Presence.COMING));
+            }
+        }
+        return report.filter(_ -> running)
+                .flatMap(ObservedInstance::healthy)
+                .filter(healthy -> !healthy || instance.spec().ports().isEmpty())
+                .map(healthy -> healthy ? Presence.HEALTHY : Presence.SILENT);
     }
 
     private Optional<ElasticState.Crashes> crashes(
@@ -159,7 +186,10 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
     private static boolean isStarting(Resource<InstanceSpec, InstanceStatus> instance, Optional<Seen> was) {
         boolean ended = instance.status()
                 .map(InstanceStatus::state)
-                .filter(state -> state == InstanceStatus.State.FAILED || state == InstanceStatus.State.STOPPED)
+                .filter(state -> state == InstanceStatus.State.FAILED
+                        || state == InstanceStatus.State.STOPPED
+                        || (state == InstanceStatus.State.UNREACHABLE
+                                && instance.spec().updatesInPlace()))
                 .isPresent();
         return instance.spec().wantsToRun()
                 && (ended

@@ -2,7 +2,7 @@ package dev.covey.master.elastic.control;
 
 import dev.covey.master.elastic.balancers.FailedChecks;
 import dev.covey.master.guests.groups.ElasticState;
-import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.elastic.ElasticSpec;
@@ -51,7 +51,7 @@ public final class RollbackNotice {
     }
 
     /** Describes a version whose release command has failed. */
-    static String message(Resources resources, ElasticSpec refused, Optional<InstanceSpec> restored, ReleaseRun run) {
+    static String message(Resources resources, ElasticSpec refused, Optional<InstanceSpec> restored, JobRun run) {
         if (restored.isEmpty()) {
             return run.message() + " To run it again, use 'covey cluster rollout'.";
         }

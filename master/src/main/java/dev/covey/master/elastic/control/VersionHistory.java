@@ -54,7 +54,9 @@ public record VersionHistory(StoreView view, String cluster) {
         ClusterVersion next = known.withHealthy(healthy)
                 .withFailure(known.failure().or(() -> failure).filter(_ -> !healthy));
         if (!stored.equals(Optional.of(next))) {
-            builder.put(row(next.number()), Json.bytes(next));
+            String row = row(next.number());
+            builder.expect(row, view.get(row).map(StoreRow::modRevision).orElse(0L))
+                    .put(row, Json.bytes(next));
             list().stream()
                     .filter(other -> other.healthy() == healthy && other.number() != next.number())
                     .skip((healthy ? KEPT_HEALTHY : KEPT_OTHERS) - 1)
@@ -68,16 +70,28 @@ public record VersionHistory(StoreView view, String cluster) {
 
     private List<String> changes(ElasticState.Version before, ElasticSpec after) {
         Map<String, Function<InstanceSpec, Object>> parts = Map.of(
-                "image", InstanceSpec::image,
-                "command", member -> member.onWorker().map(WorkerInstanceSpec::command),
-                "environment", member -> member.onWorker().map(WorkerInstanceSpec::environment),
-                "secrets", member -> member.setting().secrets(),
-                "network", member -> member.setting().network(),
-                "user data", member -> member.setting().userData(),
+                "image",
+                InstanceSpec::image,
+                "command",
+                member -> member.onWorker().map(WorkerInstanceSpec::command),
+                "environment",
+                member -> member.onWorker().map(WorkerInstanceSpec::environment),
+                "secrets",
+                member -> member.setting().secrets(),
+                "volumes",
+                member -> member.onWorker().map(each -> each.options().volumes()),
+                "process",
+                member -> member.setting().process(),
+                "health command",
+                member -> member.setting().health(),
+                "network",
+                member -> member.setting().network(),
+                "user data",
+                member -> member.setting().userData(),
                 "size",
-                        member -> List.of(
-                                member.flavor(),
-                                member.onWorker().flatMap(each -> each.options().size())));
+                member -> List.of(
+                        member.flavor(),
+                        member.onWorker().flatMap(each -> each.options().size())));
         Stream<String> port = find(before.number())
                 .filter(old -> old.instancePort() != after.listener().instancePort())
                 .map(_ -> "port")

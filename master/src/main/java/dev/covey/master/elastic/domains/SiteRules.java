@@ -5,6 +5,7 @@ import dev.covey.master.elastic.balancers.BalancerPorts;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
@@ -29,6 +30,11 @@ public record SiteRules(Resources resources) {
      */
     public void check(String cluster, ElasticSpec spec, boolean addsDomain) {
         if (!spec.usesWorkerBalancers()) {
+            FieldChecks.require(
+                    !spec.runsApplication()
+                            || new SiteDirectory(resources).domainsOf(cluster).isEmpty(),
+                    "port",
+                    "is required while the cluster has domains.");
             return;
         }
         var domains = new SiteDirectory(resources).domainsOf(cluster);

@@ -1,6 +1,7 @@
 package dev.covey.master.elastic.settings;
 
 import dev.covey.master.guests.images.ImageChecks;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.SettingsPatcher;
@@ -14,14 +15,17 @@ import dev.covey.model.elastic.ClientPolicy;
 import dev.covey.model.elastic.CloudSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.JobPolicy;
 import dev.covey.model.elastic.LifecyclePolicy;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.resource.Resources;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -31,6 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The settings of an elastic cluster. The API's requests and the command line's options are derived from this record
  * and its parts. Most parts are stored and shown as they are, so a new field in one of them needs no further code.
  *
+ * @param aliases Further host names of the cluster in its network.
  * @param rollout How instances are replaced after a change, unless a roll-out has settings of its own.
  * @param rebalance Whether instances are moved to keep them spread over zones and workers.
  * @param dnsName A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.
@@ -40,6 +45,11 @@ public record ElasticSettings(
         @FlattenedFields ScalingPolicy scale,
         @FlattenedFields ElasticSpec.ListenerSpec listener,
         @FlattenedFields LifecyclePolicy lifecycle,
+        @FlattenedFields JobPolicy jobs,
+
+        @Setting(byDefault = "[]", option = "--alias", label = "NAME")
+        List<String> aliases,
+
         @Setting(byDefault = "{}") RolloutPolicy rollout,
         @Setting(byDefault = "true") boolean rebalance,
         @Setting(byDefault = "\"\"", label = "NAME") String dnsName,
@@ -108,6 +118,8 @@ public record ElasticSettings(
                 spec.scale(),
                 spec.listener(),
                 spec.lifecycle(),
+                spec.jobs(),
+                spec.aliases(),
                 spec.defaultRollout(),
                 spec.rebalance(),
                 spec.dnsName(),
@@ -117,7 +129,18 @@ public record ElasticSettings(
 
     /** Returns the settings of a new cluster. */
     public static ElasticSettings created(ObjectNode request, Resources resources) {
-        return PATCHER.create(request, resources).refusingIneffective(request);
+        ElasticSettings asked = PATCHER.create(request, resources).refusingIneffective(request);
+        boolean hasData = !request.hasNonNull("stateful")
+                && asked.scale.maxSize() == 1
+                && asked.template.cloud().isEmpty()
+                && !asked.servesVpn()
+                && !asked.jobs.job()
+                && resources
+                        .find(GuestKinds.IMAGE, asked.template.image())
+                        .spec()
+                        .declares()
+                        .volumes();
+        return hasData ? PATCHER.create(request.deepCopy().put("stateful", true), resources) : asked;
     }
 
     /** Applies a merge patch. Setting the roll-out's mode resets its canary count. */
@@ -138,6 +161,13 @@ public record ElasticSettings(
             FieldChecks.require(!request.has("bastionPort") || bastion.bastionPort() == 0, "bastionPort", reason);
         }
         if (!servesVpn()) {
+            FieldChecks.require(
+                    listener.port() != 0
+                            || (request.path("instancePort").asInt(0) == 0
+                                    && request.path("healthPath").asString("").isEmpty()
+                                    && listener.floatingAddress().isEmpty()),
+                    "port",
+                    "is required with an instance port, a health path or a floating address.");
             String reason = "cannot be set for a cluster that serves no VPN route.";
             FieldChecks.require(!request.has("masquerade") || vpn.masquerade().isEmpty(), "masquerade", reason);
             FieldChecks.require(!request.has("blockTorrents") || !vpn.blockTorrents(), "blockTorrents", reason);
@@ -159,9 +189,17 @@ public record ElasticSettings(
             String row,
             StoreSealer seals) {
         requireWorkerBalancers();
+        checkShape(before);
         InstanceSpec asked = template.cloud().isEmpty()
                 ? template.onWorkers(base.filter(each -> !each.runsInCloud()), servesVpn(), resources, row, seals)
                 : inCloud(before, resources, row, seals);
+        FieldChecks.require(
+                !jobs.job()
+                        || asked.onWorker()
+                                .filter(each -> InstanceShape.isMachine(resources, each))
+                                .isEmpty(),
+                "job",
+                "needs a container image.");
         // A new template gets the present values of its secrets, also of those that were rolled back.
         InstanceSpec member = before.map(ElasticSpec::member).equals(Optional.of(asked))
                 ? asked
@@ -187,13 +225,33 @@ public record ElasticSettings(
                 lifecycle,
                 Optional.empty(),
                 rebalance,
-                before.flatMap(ElasticSpec::rollbackTo));
+                before.flatMap(ElasticSpec::rollbackTo),
+                jobs,
+                aliases);
+    }
+
+    private void checkShape(Optional<ElasticSpec> before) {
+        FieldChecks.require(
+                before.map(old -> old.jobs().job() == jobs.job()).orElse(true),
+                "job",
+                "cannot be changed, and only a job has a schedule. Create another cluster instead.");
+        FieldChecks.require(
+                scale.maxSize() == 1 || !(template.stateful() || jobs.job()),
+                "maxSize",
+                jobs.job() ? "must be 1 for a job." : "must be 1 for a stateful cluster, such as one with volumes.");
+        FieldChecks.require(
+                listener.port() != 0 || servesVpn() || scale.metric() == ScalingPolicy.Metric.CPU,
+                "scaleBy",
+                "must be cpu for a cluster without a port.");
+        if (!jobs.cron().isEmpty()) {
+            CronSchedule.check(jobs.cron());
+        }
     }
 
     /** A container publishes its port when it is created. */
     private boolean needsNewInstances(ElasticSpec old, InstanceSpec member) {
         return !old.member().equals(member)
-                || (old.usesWorkerBalancers() && old.listener().instancePort() != listener.instancePort());
+                || (old.runsApplication() && old.listener().instancePort() != listener.instancePort());
     }
 
     boolean servesVpn() {
@@ -205,6 +263,7 @@ public record ElasticSettings(
         if (template.cloud().isEmpty() && !servesVpn()) {
             return;
         }
+        template.requireNoContainerSettings("cannot be set in a cloud or for a cluster that serves a VPN route.");
         String field = template.cloud().isEmpty() ? "vpnRoute" : "cloud";
         FieldChecks.require(
                 listener.clients().equals(ClientPolicy.DEFAULT),

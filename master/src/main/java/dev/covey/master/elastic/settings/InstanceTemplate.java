@@ -2,7 +2,9 @@ package dev.covey.master.elastic.settings;
 
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.images.ImageChecks;
+import dev.covey.master.guests.instances.InstanceSettings;
 import dev.covey.master.guests.instances.LaunchInput;
+import dev.covey.master.guests.instances.VolumeAttachments;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.guests.secrets.SealedEnvironment;
 import dev.covey.master.platform.command.StoreSealer;
@@ -20,6 +22,7 @@ import dev.covey.model.guests.CloudServerSpec;
 import dev.covey.model.guests.ContainerPrivileges;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.HealthCommand;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
@@ -41,6 +44,10 @@ import java.util.Optional;
  * @param diskBytes What each instance may write. Without a flavor there is no limit.
  * @param zone Only workers of this zone run the instances; empty for any zone.
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
+ * @param volumes The volumes to mount. They make the cluster stateful.
+ * @param stateful Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and
+ *     its image's VOLUME. A new cluster of one instance is stateful by default if its pulled image has a VOLUME.
+ * @param together Affinity group: its instances share a worker.
  */
 public record InstanceTemplate(
         @Setting(byDefault = "\"\"", option = Setting.NO_OPTION)
@@ -62,9 +69,28 @@ public record InstanceTemplate(
         @Setting(byDefault = "\"\"", label = "ZONE") String zone,
 
         @Setting(byDefault = "" + SHUTDOWN_SECONDS, option = "--shutdown-timeout", label = "SECONDS")
-        int shutdownSeconds) {
+        int shutdownSeconds,
+
+        @Setting(byDefault = "[]", option = Setting.NO_OPTION)
+        List<InstanceSettings.MountRequest> volumes,
+
+        @Setting(byDefault = "false") boolean stateful,
+        @Setting(byDefault = "\"\"", label = "WORD") String together,
+        @FlattenedFields HealthCommand health) {
     /** The default time between SIGTERM and SIGKILL, as in Docker. */
     static final int SHUTDOWN_SECONDS = 10;
+
+    public InstanceTemplate {
+        stateful |= !volumes.isEmpty();
+        FieldChecks.require(stateful || together.isEmpty(), "together", "can be set only for a stateful cluster.");
+    }
+
+    /** Refuses what only the containers of an application can have. */
+    void requireNoContainerSettings(String reason) {
+        launch.process().requireDefault(reason);
+        FieldChecks.require(!stateful, volumes.isEmpty() ? "stateful" : "volumes", reason);
+        FieldChecks.require(health.equals(HealthCommand.DEFAULT), "healthCommand", reason);
+    }
 
     /** Returns the template of an existing cluster. */
     public static InstanceTemplate of(ElasticSpec spec) {
@@ -79,7 +105,15 @@ public record InstanceTemplate(
                 Optional.empty(),
                 spec.vpn().isPresent() ? launch.withCommand(List.of()) : launch,
                 member.onWorker().map(each -> each.placement().zone()).orElse(""),
-                member.onWorker().map(each -> each.options().shutdownSeconds()).orElse(SHUTDOWN_SECONDS));
+                member.onWorker().map(each -> each.options().shutdownSeconds()).orElse(SHUTDOWN_SECONDS),
+                member.onWorker().stream()
+                        .flatMap(each -> each.options().volumes().stream())
+                        .map(mount -> new InstanceSettings.MountRequest(
+                                mount.volume(), Optional.of(mount.path()), Optional.of(mount.readOnly())))
+                        .toList(),
+                spec.stateful(),
+                member.onWorker().map(each -> each.placement().together()).orElse(""),
+                member.setting().health());
     }
 
     /** Returns the specification of a container. Its secret values are sealed for the cluster's row. */
@@ -97,20 +131,28 @@ public record InstanceTemplate(
                 .orElse(FlavorSpec.CONTAINER_DEFAULT);
         FlavorSpec size = base.overridden(cpuMillis, memoryBytes, diskBytes);
         String flavorId = named.filter(_ -> size.equals(base)).map(Resource::id).orElse("");
-        return new WorkerInstanceSpec(
+        var template = new WorkerInstanceSpec(
                 imageId,
                 flavorId,
                 true,
                 servesVpn ? ElasticWorkerSetup.COMMAND : launch.command(),
                 SealedEnvironment.changed(environment, launch.environment(), row, seals),
                 List.of(),
-                new InstanceSpec.Placement("", zone, "", ""),
-                InstanceClass.REPLICA,
+                new InstanceSpec.Placement("", zone, "", together),
+                stateful ? InstanceClass.KEEP : InstanceClass.REPLICA,
                 Optional.empty(),
-                launch.onWorker(before.map(InstanceSpec::setting).orElse(LaunchSettings.NONE), resources, row, seals),
+                launch.onWorker(before.map(InstanceSpec::setting).orElse(LaunchSettings.NONE), resources, row, seals)
+                        .withHealth(health),
                 InstanceOptions.DEFAULT
                         .withShutdownSeconds(shutdownSeconds)
                         .withSize(Optional.of(size).filter(_ -> flavorId.isEmpty())));
+        if (InstanceShape.isMachine(resources, template)) {
+            requireNoContainerSettings("cannot be set for virtual machines.");
+        }
+        for (InstanceSettings.MountRequest mount : volumes) {
+            template = VolumeAttachments.mounting(resources, template, mount);
+        }
+        return template;
     }
 
     /** Returns the specification of a cloud server. The image, flavor, network and keypair are the cloud's own. */

@@ -20,7 +20,9 @@ import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.guests.ContainerProcess;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.HealthCommand;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.PublishedPort;
@@ -133,7 +135,7 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
             for (InstanceManifest.Disk disk : manifest.disks()) {
                 var volume = resources.require(GuestKinds.VOLUME, volumes.get(mounts.size()));
                 builder.update(volume, volume.spec().filledBy("").attachedTo(meta.id()));
-                mounts.add(new VolumeMount(volume.id(), disk.path(), disk.serial()));
+                mounts.add(new VolumeMount(volume.id(), disk.path(), disk.serial(), false));
             }
             Map<String, Optional<String>> variables = new HashMap<>();
             manifest.environment().forEach((name, value) -> variables.put(name, Optional.of(value)));
@@ -185,7 +187,9 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
                 Optional.empty(),
                 access.privileges(),
                 LaunchSettings.CpuReporting.NONE,
-                SecretBindings.changed(resources, List.of(), secrets));
+                SecretBindings.changed(resources, List.of(), secrets),
+                access.process().orElse(ContainerProcess.DEFAULT),
+                HealthCommand.DEFAULT);
     }
 
     /** Removes what no instance has taken over. */

@@ -10,6 +10,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.guests.ContainerPrivileges;
+import dev.covey.model.guests.ContainerProcess;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceOptions;
@@ -57,7 +58,12 @@ public record InstanceManifest(
      * @param keypair its name; empty for none
      * @param secrets their ids by target; with names, an archive from elsewhere could ask for any secret
      */
-    public record Access(String network, String keypair, ContainerPrivileges privileges, Map<String, String> secrets) {}
+    public record Access(
+            String network,
+            String keypair,
+            ContainerPrivileges privileges,
+            Map<String, String> secrets,
+            Optional<ContainerProcess> process) {}
 
     /**
      * One volume.
@@ -96,7 +102,7 @@ public record InstanceManifest(
     public static Optional<String> obstacle(
             Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         WorkerInstanceSpec spec = instance.spec();
-        if (spec.owner().isPresent()) {
+        if (!spec.keepsData()) {
             return Optional.of("it belongs to an elastic cluster");
         }
         if (InstanceShape.isMachine(resources, spec)
@@ -152,22 +158,23 @@ public record InstanceManifest(
         WorkerInstanceSpec spec = instance.spec();
         Map<String, String> environment = new TreeMap<>();
         spec.environment()
-                .forEach((name, value) ->
-                        environment.put(name, seals.open(instance.key().specRow(), value)));
+                .forEach((name, value) -> environment.put(name, seals.open(spec.sealedFor(instance.key()), value)));
         InstanceOptions old = spec.options();
         return new InstanceManifest(
                 FORMAT,
                 instance.meta().labels(),
                 spec.command(),
                 environment,
-                spec.ports(),
+                // A member's port is only for its load balancers.
+                spec.owner().isPresent() ? List.of() : spec.ports(),
                 spec.kind(),
                 new Access(
                         nameOf(resources, GuestKinds.NETWORK, spec.setting().network()),
                         nameOf(resources, GuestKinds.KEYPAIR, spec.setting().keypair()),
                         spec.setting().privileges(),
                         spec.setting().secrets().stream()
-                                .collect(Collectors.toMap(SecretBinding::target, SecretBinding::secret))),
+                                .collect(Collectors.toMap(SecretBinding::target, SecretBinding::secret)),
+                        Optional.of(spec.setting().process())),
                 old.with()
                         .size(Optional.of(InstanceShape.size(resources, spec)))
                         .volumes(List.of())

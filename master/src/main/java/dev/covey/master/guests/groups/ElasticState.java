@@ -31,6 +31,7 @@ import java.util.Optional;
  * @param spread the state of rebalancing
  * @param drains the members that are out of service for a while
  * @param release the latest run of the release command
+ * @param nextRun when a job's schedule is next due
  */
 @Copyable
 public record ElasticState(
@@ -46,7 +47,8 @@ public record ElasticState(
         Optional<Refusal> refusal,
         SpreadState spread,
         DrainState drains,
-        Optional<ReleaseRun> release)
+        Optional<JobRun> release,
+        Optional<NextRun> nextRun)
         implements ElasticStateBuilder.With {
 
     /** The prefix of all these rows. */
@@ -59,6 +61,9 @@ public record ElasticState(
 
     /** When an update was rolled back, and a message that names its image and the cause. */
     public record Refusal(Instant at, String message) {}
+
+    /** The next run of a job, with the schedule and the time zone that it follows from. */
+    public record NextRun(Instant at, String cron, String zone) {}
 
     /** An instance template and its version number. */
     public record Version(int number, InstanceSpec member) {}
@@ -132,6 +137,7 @@ public record ElasticState(
                 Optional.empty(),
                 SpreadState.NONE,
                 DrainState.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -180,7 +186,7 @@ public record ElasticState(
     }
 
     /** Returns a copy that records the start or the end of the release command. */
-    public ElasticState with(ReleaseRun run) {
+    public ElasticState with(JobRun run) {
         return withRelease(Optional.of(run));
     }
 
@@ -190,8 +196,8 @@ public record ElasticState(
     }
 
     /** Returns the run of the release command that failed for this version. */
-    public Optional<ReleaseRun> failedRelease(int version) {
-        return release.filter(run -> run.is(version, ReleaseRun.ReleaseState.FAILED));
+    public Optional<JobRun> failedRelease(int version) {
+        return release.filter(run -> run.is(version, JobRun.RunState.FAILED));
     }
 
     /** Returns the time of the last scale-out or scale-in; {@code Instant.EPOCH} if there was none. */

@@ -94,7 +94,16 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
                 throw failed("The active master lacks a layer of the image. Pull it again.");
             }
             context.step();
-            receiver.steps().run(context, "tag", new TagImage(image.id(), asked));
+            receiver.steps()
+                    .run(
+                            context,
+                            "tag",
+                            new TagImage(
+                                    image.id(),
+                                    asked,
+                                    ImageConfiguration.read(receiver.images()
+                                            .find(image.spec().digest())
+                                            .orElseThrow())));
             context.log("%s is image %.12s; %d KiB of it were new."
                     .formatted(asked.reference(), content.getDigest(), Math.ceilDiv(received, 1024)));
             return image.id();

@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
@@ -14,7 +15,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
  *
  * @param image id of an image whose files have all arrived
  */
-record TagImage(String image, ImagePull pull) implements Command {
+record TagImage(String image, ImagePull pull, PulledImage.ImageDeclarations declares) implements Command {
     @Override
     public Kind kind() {
         return GuestKinds.IMAGE;
@@ -39,7 +40,9 @@ record TagImage(String image, ImagePull pull) implements Command {
                             builder.update(old, old.meta().named(name).next(), old.spec()), old.key(), "name " + name)
                     .partial();
         }
-        ImageSpec spec = pulled.spec().with(pull.result(pulled.spec().layers())).asUploaded();
+        ImageSpec spec = pulled.spec()
+                .with(pull.result(pulled.spec().layers()).declaring(declares))
+                .asUploaded();
         if (!pulled.name().equals(pull.name()) || !spec.equals(pulled.spec())) {
             builder.update(pulled, pulled.meta().named(pull.name()).next(), spec);
         }

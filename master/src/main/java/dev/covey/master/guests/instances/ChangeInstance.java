@@ -33,7 +33,7 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
         TransactionBuilder builder = write.builder();
         if (write.gives("running")) {
             WorkerInstanceCheck.expect(old);
-            MemberRequests.requireNoRelease(old);
+            MemberRequests.requireNoJob(old);
         }
         InstanceSpec spec = switch (old.spec()) {
             case WorkerInstanceSpec onWorker -> {
@@ -53,7 +53,7 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
         return spec;
     }
 
-    private static ProblemException owned(Resource<?, ?> instance) {
+    static ProblemException owned(Resource<?, ?> instance) {
         return CommandPreconditions.conflict(
                 "owned",
                 "Instance '%s' belongs to an elastic cluster. Use 'covey cluster update'.".formatted(instance.name()));
@@ -80,7 +80,11 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
                     "Cannot change the class of instance '%s' while it runs, because the class decides how it is fenced. Stop it first."
                             .formatted(old.name()));
         }
-        requireRoom(resources, old, next);
+        if (!next.canShareVolumes()) {
+            PlacedVolume.attachedTo(resources, next)
+                    .forEach(volume -> VolumeAttachments.requireUnshared(resources, volume, old.id()));
+        }
+        WorkerInventory.requireRoom(resources, old, next);
         return next;
     }
 
@@ -122,21 +126,5 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
                     root.resource().meta().named(name.orElse(root.name())).next(),
                     grows ? VolumeRoom.grown(resources, root, bytes) : root.spec());
         }
-    }
-
-    /** Refuses a change that the instance's worker cannot honour. */
-    private static void requireRoom(
-            Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next) {
-        old.status().map(InstanceStatus::node).filter(node -> !node.isEmpty()).ifPresent(node -> {
-            WorkerInventory workers = WorkerInventory.without(resources, old.id());
-            workers.scheduler()
-                    .whyNotChanged(node, workers.need(old.spec()), workers.need(next))
-                    .ifPresent(why -> {
-                        throw CommandPreconditions.conflict(
-                                "no_room",
-                                "The change does not fit: the instance is on a worker %s. Choose another value, or migrate the instance first."
-                                        .formatted(why));
-                    });
-        });
     }
 }

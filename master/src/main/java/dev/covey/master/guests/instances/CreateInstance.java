@@ -1,7 +1,6 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.images.ImageChecks;
-import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.StoreSealer;
@@ -60,13 +59,7 @@ record CreateInstance(InstanceSettings settings, StoreSealer seals) {
                     "must be keep or singleton to install from an ISO.");
         }
         for (InstanceSettings.MountRequest mount : settings.disks().volumes().orElse(List.of())) {
-            spec = VolumeAttachments.attach(
-                    resources,
-                    meta.id(),
-                    spec,
-                    PlacedVolume.find(resources, mount.volume()),
-                    mount.path().orElse(""),
-                    builder);
+            spec = VolumeAttachments.attach(resources, meta.id(), spec, mount, builder);
         }
         return spec;
     }

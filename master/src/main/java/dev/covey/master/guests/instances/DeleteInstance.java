@@ -7,6 +7,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
+import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.MemberRequest;
@@ -36,12 +37,13 @@ public record DeleteInstance(String instance) implements Command {
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().find(GuestKinds.INSTANCE, instance);
         MemberRequests.requireAdminForNode(context.resources(), old.spec(), context.actor());
+        TransactionBuilder builder = context.newTransaction();
+        InstanceMigration.requireNone(context.resources(), old, builder);
         if (MemberRequests.cluster(context.resources(), old.spec()).isPresent()) {
             InstanceSpec marked = MemberRequests.requesting(old.spec(), MemberRequest.MemberAction.DELETE, context);
-            return CommandPlan.of(context.newTransaction().update(old, marked), old.key(), "name " + old.name());
+            return CommandPlan.of(builder.update(old, marked), old.key(), "name " + old.name());
         }
-        TransactionBuilder builder = context.newTransaction().delete(old);
-        InstanceMigration.requireNone(context.resources(), old, builder);
+        builder.delete(old);
         builder.delete(InstanceMigration.PREFIX + old.id());
         context.resources()
                 .view()
@@ -53,7 +55,11 @@ public record DeleteInstance(String instance) implements Command {
             if (mount.isRoot()) {
                 volume.delete(builder);
             } else {
-                builder.update(volume.resource(), volume.spec().attachedTo(""));
+                String other = volume.usersBeside(context.resources(), old.id()).stream()
+                        .map(Resource::id)
+                        .findFirst()
+                        .orElse("");
+                builder.update(volume.resource(), volume.spec().attachedTo(other));
             }
         }
         return CommandPlan.of(builder, old.key(), "name " + old.name());

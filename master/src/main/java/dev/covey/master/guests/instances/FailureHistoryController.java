@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.groups.ElasticState;
-import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -131,8 +131,8 @@ public final class FailureHistoryController implements Controller {
     private static Stream<InstanceFailure> failedReleases(Resources resources, Instant now) {
         return resources.view().list(ElasticState.PREFIX).stream()
                 .flatMap(row -> ElasticState.of(resources.view(), row.id()).flatMap(ElasticState::release).stream())
-                .filter(run -> run.state() == ReleaseRun.ReleaseState.FAILED
-                        && !run.node().isEmpty())
+                .filter(run ->
+                        run.state() == JobRun.RunState.FAILED && !run.node().isEmpty())
                 .filter(run -> run.since().plus(RETENTION).isAfter(now))
                 .map(run -> new InstanceFailure(
                         run.instance(),

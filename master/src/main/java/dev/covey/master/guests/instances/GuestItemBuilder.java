@@ -13,8 +13,10 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.ContainerProcess;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.HealthCommand;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
@@ -29,6 +31,7 @@ import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.HealthItem;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.MachineItem;
@@ -36,6 +39,7 @@ import dev.covey.wire.v1.MigrationItem;
 import dev.covey.wire.v1.NetworkAttachmentItem;
 import dev.covey.wire.v1.PoolItem;
 import dev.covey.wire.v1.PortItem;
+import dev.covey.wire.v1.ProcessItem;
 import dev.covey.wire.v1.ReplicationItem;
 import dev.covey.wire.v1.SecretItem;
 import dev.covey.wire.v1.TransferEndpoint;
@@ -248,7 +252,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     disk.setCopy(copy.get());
                 }
             }
-            item.addVolumes(disk);
+            item.addVolumes(disk.setReadOnly(mount.readOnly()));
         }
         if (item.hasMachine() && spec.options().rootVolume().isEmpty()) {
             // Without a size, the disk is as large as its image.
@@ -294,7 +298,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         if (options.restart() != InstanceOptions.RestartPolicy.ALWAYS) {
             item.setRestartPolicy(EnumNames.of(options.restart()));
         }
-        if (spec.owner().filter(InstanceSpec.Owner::isRelease).isPresent()) {
+        if (spec.owner().filter(InstanceSpec.Owner::isJob).isPresent()) {
             item.setRestartPolicy("once");
         }
         if (!spec.image().isEmpty()) {
@@ -304,10 +308,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     .forEach(layer -> item.addLayers(
                             Content.newBuilder().setDigest(layer.digest()).setLength(layer.bytes())));
         }
-        String sealedFor = spec.owner()
-                .map(owner -> new Key(CoreKinds.CLUSTER, owner.cluster()))
-                .orElse(instance.key())
-                .specRow();
+        String sealedFor = spec.sealedFor(instance.key());
         Map<String, String> variables = new TreeMap<>();
         resources
                 .get(CoreKinds.NODE, node)
@@ -319,6 +320,41 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .forEach(port -> item.addPorts(
                         PortItem.newBuilder().setOutside(port.outside()).setInside(port.inside())));
         addAccess(item, spec, sealedFor);
+        addProcess(item, spec.setting().process());
+        spec.owner()
+                .flatMap(InstanceSpec.Owner::memberVersion)
+                .ifPresent(version -> addHealth(item.setVersion(spec.updatesInPlace() ? version : 0), spec));
+    }
+
+    private static void addProcess(InstanceItem.Builder item, ContainerProcess process) {
+        if (!process.equals(ContainerProcess.DEFAULT)) {
+            item.setProcess(ProcessItem.newBuilder()
+                    .addAllEntrypoint(process.entrypoint())
+                    .setUser(process.runAs())
+                    .setWorkingDirectory(process.workingDirectory())
+                    .setSharedMemoryBytes(process.sharedMemoryBytes())
+                    .addAllUlimits(process.ulimits()));
+        }
+    }
+
+    /** Load balancers check a member that has a port, so it does not need its image's check. */
+    private void addHealth(InstanceItem.Builder item, WorkerInstanceSpec member) {
+        HealthCommand health = member.setting().health();
+        List<String> command = health.arguments(
+                member.ports().isEmpty()
+                        ? resources
+                                .require(GuestKinds.IMAGE, member.image())
+                                .spec()
+                                .declares()
+                                .healthCheck()
+                        : List.of());
+        if (member.ports().isEmpty() || !command.isEmpty()) {
+            item.setHealth(HealthItem.newBuilder()
+                    .addAllCommand(command)
+                    .setIntervalSeconds(health.healthCommandIntervalSeconds())
+                    .setTimeoutSeconds(health.healthCommandTimeoutSeconds())
+                    .setRetries(health.healthCommandRetries()));
+        }
     }
 
     private void addSecret(InstanceItem.Builder item, SecretBinding binding, Map<String, String> variables) {
@@ -354,10 +390,10 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         setting.userData().ifPresent(data -> item.setUserData(unsealer.open(sealedFor, data)));
     }
 
-    /** A release command must not be interrupted, and a member that is a node may hold data of its own. */
+    /** A job must not be interrupted, and a member that is a node may hold data of its own. */
     private static boolean isDisposable(Resources resources, WorkerInstanceSpec instance) {
-        return instance.owner().filter(owner -> !owner.isRelease()).isPresent()
-                && instance.options().volumes().isEmpty()
+        return instance.owner().filter(owner -> !owner.isJob()).isPresent()
+                && !instance.keepsData()
                 && !MemberRequests.isNode(resources, instance);
     }
 }

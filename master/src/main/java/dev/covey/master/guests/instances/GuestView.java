@@ -7,6 +7,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeMount;
@@ -42,7 +43,23 @@ public record GuestView(
      *
      * @param path The mount point in a container, or / for the root disk of a virtual machine.
      */
-    public record MountView(String id, String name, String path, long bytes) {}
+    public record MountView(String id, String name, String path, long bytes, boolean readOnly) {
+        /** Returns the volumes of an instance, or of an elastic cluster's template. */
+        public static List<MountView> of(InstanceSpec spec, Resources resources) {
+            return spec.onWorker().stream()
+                    .flatMap(each -> each.options().volumes().stream())
+                    .flatMap(mount -> resources
+                            .get(GuestKinds.VOLUME, mount.volume())
+                            .map(volume -> new MountView(
+                                    volume.id(),
+                                    volume.name(),
+                                    mount.path(),
+                                    volume.spec().bytes(),
+                                    mount.readOnly()))
+                            .stream())
+                    .toList();
+        }
+    }
 
     static GuestView of(String id, WorkerInstanceSpec spec, ViewContext context) {
         Resources resources = context.resources();
@@ -50,16 +67,7 @@ public record GuestView(
         // A deleted instance is shown once more, when its flavor may be gone as well.
         Optional<FlavorSpec> size = options.size()
                 .or(() -> resources.get(GuestKinds.FLAVOR, spec.flavor()).map(Resource::spec));
-        List<MountView> volumes = options.volumes().stream()
-                .flatMap(mount -> resources
-                        .get(GuestKinds.VOLUME, mount.volume())
-                        .map(volume -> new MountView(
-                                volume.id(),
-                                volume.name(),
-                                mount.path(),
-                                volume.spec().bytes()))
-                        .stream())
-                .toList();
+        List<MountView> volumes = MountView.of(spec, resources);
         long disk = volumes.stream()
                 .filter(volume -> volume.path().equals(VolumeMount.ROOT))
                 .map(MountView::bytes)

@@ -73,7 +73,9 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
                 why,
                 Optional.of(applied),
                 Optional.of(reported.getMigration().getNumber()).filter(number -> number > 0),
-                Optional.of(reported.getExit()).flatMap(InstanceAssignments::exit));
+                Optional.of(reported.getExit()).flatMap(InstanceAssignments::exit),
+                Optional.of(reported.getHealthy()).filter(_ -> reported.hasHealthy()),
+                Optional.of(reported.getVersion()).filter(version -> version > 0));
     }
 
     private static Optional<InstanceExit> exit(ExitReport reported) {

@@ -7,6 +7,7 @@ import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.MemberRequest;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.EnumSet;
@@ -17,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Identifies the changes that destroy an instance's own disk or a snapshot of that disk. The own disk holds everything
- * that the instance has written outside its volumes. The instances of elastic clusters are disposable, so no change to
- * them counts as data loss.
+ * that the instance has written outside its volumes. The instances of stateless elastic clusters are disposable, so no
+ * change to them counts as data loss.
  */
 public final class InstanceDataLoss {
     /** The rules, for the API's command runner. */
@@ -61,14 +62,14 @@ public final class InstanceDataLoss {
 
     private static Optional<String> loss(
             Resource<WorkerInstanceSpec, InstanceStatus> old, Resources before, Resources after) {
-        if (old.spec().owner().isPresent() || old.spec().options().rootVolume().isPresent()) {
+        if (!old.spec().keepsData() || old.spec().options().rootVolume().isPresent()) {
             return Optional.empty();
         }
         String disk = "The own disk of instance '%s' ".formatted(old.name());
         Optional<WorkerInstanceSpec> next =
                 after.get(GuestKinds.WORKER_INSTANCE, old.id()).map(Resource::spec);
         String node = old.status().map(InstanceStatus::node).orElse("");
-        if (next.isEmpty()) {
+        if (next.isEmpty() || MemberRequests.isPending(next.get(), MemberRequest.MemberAction.DELETE)) {
             return Optional.of(disk + "is deleted.");
         }
         if (!next.get().image().equals(old.spec().image())) {

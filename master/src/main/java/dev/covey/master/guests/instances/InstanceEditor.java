@@ -129,6 +129,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
         if (old.options().machine().isPresent()) {
             String useUserData = "cannot be set for a virtual machine. Use user data instead.";
             FieldChecks.require(launch.command().isEmpty(), "command", useUserData);
+            launch.process().requireDefault(useUserData);
             FieldChecks.require(launch.environment().isEmpty(), "environment", useUserData);
             FieldChecks.require(launch.secrets().isEmpty(), "secrets", useUserData);
             FieldChecks.require(

@@ -199,8 +199,9 @@ public record InstanceSettings(
      *
      * @param volume Name or id of the volume.
      * @param path The mount point in a container.
+     * @param readOnly Whether the container can only read it.
      */
-    public record MountRequest(String volume, Optional<String> path) {}
+    public record MountRequest(String volume, Optional<String> path, Optional<Boolean> readOnly) {}
 
     /** Returns the settings of an instance on a worker or in a cloud. */
     static InstanceSettings of(InstanceSpec spec) {

@@ -10,7 +10,7 @@ import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
 
-/** Describes how operations on a node, such as a drain, affect its instances that belong to no elastic cluster. */
+/** Describes how operations on a node, such as a drain, affect its instances that no elastic cluster replaces. */
 @SuppressWarnings("ImmutableEnumChecker") // the outcomes are a record of strings
 public enum InstanceWorkload implements WorkloadKind {
     KEEP_CONTAINER(
@@ -122,10 +122,10 @@ public enum InstanceWorkload implements WorkloadKind {
                         || InstanceMigration.active(resources.view(), instance.id())
                                 .filter(migration -> migration.standby().equals(node))
                                 .isPresent())
-                .filter(instance -> instance.spec().owner().isEmpty() && of(instance.spec()) == this);
+                .filter(instance -> instance.spec().keepsData() && of(instance.spec()) == this);
     }
 
-    /** Returns the kind of an instance that has no owner. */
+    /** Returns the kind of an instance that keeps its data. */
     public static InstanceWorkload of(WorkerInstanceSpec instance) {
         if (!instance.placement().node().isEmpty()) {
             return PINNED;

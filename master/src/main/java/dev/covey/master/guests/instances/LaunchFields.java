@@ -1,7 +1,9 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Type;
+import dev.covey.model.guests.ContainerProcess;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
@@ -30,6 +32,7 @@ public record LaunchFields(
         boolean userData,
         List<String> capabilities,
         int maxProcesses,
+        @FlattenedFields ContainerProcess process,
         List<String> command,
         List<String> environment,
         Map<String, String> secrets,
@@ -49,6 +52,7 @@ public record LaunchFields(
                 setting.userData().isPresent(),
                 setting.privileges().capabilities(),
                 setting.privileges().maxProcesses(),
+                setting.process(),
                 spec.onWorker().map(WorkerInstanceSpec::command).orElse(List.of()),
                 spec.onWorker().stream()
                         .flatMap(each -> each.environment().keySet().stream())

@@ -10,6 +10,7 @@ import dev.covey.model.Setting;
 import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.guests.ContainerPrivileges;
+import dev.covey.model.guests.ContainerProcess;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
@@ -39,6 +40,7 @@ public record LaunchInput(
 
         @Setting(byDefault = "\"\"", label = "KEYPAIR") String keypair,
         @FlattenedFields ContainerPrivileges privileges,
+        @FlattenedFields ContainerProcess process,
 
         @Setting(byDefault = "[]", option = Setting.NO_OPTION)
         List<String> command,
@@ -65,6 +67,7 @@ public record LaunchInput(
                 setting.network(),
                 setting.keypair(),
                 setting.privileges(),
+                setting.process(),
                 command,
                 Map.of(),
                 Map.of(),
@@ -85,6 +88,7 @@ public record LaunchInput(
                 .keypair(idOf(GuestKinds.KEYPAIR, keypair, old.keypair(), resources))
                 .userData(sealedUserData(old, row, seals))
                 .privileges(privileges)
+                .process(process)
                 .secrets(SecretBindings.changed(resources, old.secrets(), secrets))
                 .build();
     }

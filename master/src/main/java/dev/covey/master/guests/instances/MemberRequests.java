@@ -31,13 +31,11 @@ public final class MemberRequests {
     }
 
     /**
-     * Returns whether load balancers on workers send traffic to the instance, and so can take it out of service for a
+     * Returns whether workers send its cluster's traffic to the instance, and so can take it out of service for a
      * while.
      */
     public static boolean isBalanced(Resources resources, InstanceSpec instance) {
-        return cluster(resources, instance)
-                .filter(ElasticSpec::usesWorkerBalancers)
-                .isPresent();
+        return cluster(resources, instance).filter(ElasticSpec::runsApplication).isPresent();
     }
 
     /** Returns whether an instance joins this cluster as a worker. */
@@ -52,12 +50,12 @@ public final class MemberRequests {
         }
     }
 
-    /** Refuses to stop or restart a release command, which would run it twice. */
-    public static void requireNoRelease(Resource<InstanceSpec, InstanceStatus> instance) {
-        if (instance.spec().owner().filter(InstanceSpec.Owner::isRelease).isPresent()) {
+    /** Refuses to stop or restart a run of a command, which would run it twice. */
+    public static void requireNoJob(Resource<InstanceSpec, InstanceStatus> instance) {
+        if (instance.spec().owner().filter(InstanceSpec.Owner::isJob).isPresent()) {
             throw CommandPreconditions.conflict(
                     "owned",
-                    "Instance '%s' runs a release command, which runs only once. Delete it to cancel the roll-out."
+                    "Instance '%s' runs a job or a release command, which runs only once. Delete it to cancel the run."
                             .formatted(instance.name()));
         }
     }
@@ -81,7 +79,8 @@ public final class MemberRequests {
                 : spec.withRequest(Optional.empty()).running(wanted);
     }
 
-    private static boolean isPending(InstanceSpec member, MemberAction action) {
+    /** Returns whether a user has requested this action, and the controller has yet to carry it out. */
+    static boolean isPending(InstanceSpec member, MemberAction action) {
         return member.pendingRequest()
                 .filter(request -> request.action() == action)
                 .isPresent();
@@ -96,6 +95,13 @@ public final class MemberRequests {
         if (member.status().map(InstanceStatus::node).orElse("").isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_placed", "Instance '%s' is not scheduled on a worker yet.".formatted(member.name()));
+        }
+    }
+
+    /** Refuses to change the settings of an instance that gets them from its cluster. */
+    public static void requireStandalone(Resource<? extends InstanceSpec, ?> instance) {
+        if (instance.spec().owner().isPresent()) {
+            throw ChangeInstance.owned(instance);
         }
     }
 }

@@ -1,11 +1,15 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
@@ -13,6 +17,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The rules for attaching a volume, which creating an instance and attaching later share. */
 public final class VolumeAttachments {
@@ -23,16 +28,34 @@ public final class VolumeAttachments {
      * Plans the volume's side of an attachment and returns the instance's side.
      *
      * @param id of the instance
-     * @param path the mount point in a container; empty for a virtual machine
      */
     public static WorkerInstanceSpec attach(
             Resources resources,
             String id,
             WorkerInstanceSpec instance,
-            PlacedVolume volume,
-            String path,
+            InstanceSettings.MountRequest request,
             TransactionBuilder builder) {
-        requireDetached(resources, volume);
+        PlacedVolume volume = PlacedVolume.find(resources, request.volume());
+        if (volume.spec().instance().equals(id)) {
+            requireDetached(resources, volume);
+        }
+        WorkerInstanceSpec next = mounting(resources, instance, request);
+        volume.users(resources).forEach(user -> InstanceMigration.requireNone(resources, user, builder));
+        builder.update(volume.resource(), volume.spec().attachedTo(id));
+        return next;
+    }
+
+    /** Returns an instance or the template of an elastic cluster with one more volume, or refuses that. */
+    public static WorkerInstanceSpec mounting(
+            Resources resources, WorkerInstanceSpec instance, InstanceSettings.MountRequest request) {
+        PlacedVolume volume = PlacedVolume.find(resources, request.volume());
+        String path = request.path().orElse("");
+        boolean readOnly = request.readOnly().orElse(false);
+        if (!instance.canShareVolumes()
+                || !volume.users(resources).stream()
+                        .allMatch(user -> user.spec().canShareVolumes())) {
+            requireDetached(resources, volume);
+        }
         if (!volume.spec().filling().isEmpty()
                 || volume.spec().deleting()
                 || (volume.isShared() && isInOperation(resources, volume))) {
@@ -49,6 +72,7 @@ public final class VolumeAttachments {
         if (instance.options().machine().isPresent()) {
             FieldChecks.require(
                     path.isEmpty(), "path", "cannot be set, because a virtual machine mounts its disks itself.");
+            FieldChecks.require(!readOnly, "readOnly", "cannot be set for a virtual machine.");
         } else {
             FieldChecks.require(
                     path.length() > 1,
@@ -59,7 +83,6 @@ public final class VolumeAttachments {
                     "volume",
                     "must have at least 300 MiB for a container's file system.");
         }
-        builder.update(volume.resource(), volume.spec().attachedTo(id));
         List<VolumeMount> mounts = new ArrayList<>(instance.options().volumes());
         FieldChecks.require(
                 mounts.stream().noneMatch(mount -> mount.volume().equals(volume.id())),
@@ -68,7 +91,7 @@ public final class VolumeAttachments {
         // The disk of a restored instance has kept the serial number of its original.
         boolean ambiguous = volume.name().equals("root")
                 || mounts.stream().anyMatch(mount -> mount.serial().equals(volume.name()));
-        mounts.add(new VolumeMount(volume.id(), path, ambiguous ? volume.id() : ""));
+        mounts.add(new VolumeMount(volume.id(), path, ambiguous ? volume.id() : "", readOnly));
         return instance.with(instance.options().withVolumes(mounts));
     }
 
@@ -82,12 +105,48 @@ public final class VolumeAttachments {
                         .isEmpty());
     }
 
-    /** Refuses a volume that an instance uses. */
+    /** Refuses a volume that an instance or an elastic cluster uses. */
     public static void requireDetached(Resources resources, PlacedVolume volume) {
-        resources.get(GuestKinds.INSTANCE, volume.spec().instance()).ifPresent(user -> {
+        requireUnshared(resources, volume, "");
+    }
+
+    /** Refuses a volume that anything but the instance with this id uses. */
+    static void requireUnshared(Resources resources, PlacedVolume volume, String instance) {
+        for (var cluster : resources.list(CoreKinds.CLUSTER)) {
+            // A failed update goes back to the last healthy version.
+            Stream<InstanceSpec> templates = Stream.concat(
+                    ElasticSpec.of(cluster.spec()).map(ElasticSpec::member).stream(),
+                    ElasticState.of(resources.view(), cluster.id())
+                            .flatMap(ElasticState::proven)
+                            .map(ElasticState.Version::member)
+                            .stream());
+            if (templates.flatMap(each -> each.onWorker().stream()).anyMatch(each -> each.mounts(volume.id()))) {
+                throw CommandPreconditions.conflict(
+                        "in_use",
+                        "Volume '%s' belongs to cluster '%s'. Roll the cluster out without it first."
+                                .formatted(volume.name(), cluster.name()));
+            }
+        }
+        volume.usersBeside(resources, instance).stream().findFirst().ifPresent(user -> {
             throw CommandPreconditions.conflict(
                     "in_use",
                     "Volume '%s' is attached to instance '%s'. Detach it first.".formatted(volume.name(), user.name()));
         });
+    }
+    /** Refuses a volume that an instance on this worker cannot have. */
+    public static void requireUsable(Resources resources, PlacedVolume volume, String node) {
+        if (!volume.isAvailableOn(resources, node)) {
+            String where = resources
+                    .get(CoreKinds.NODE, volume.location().node())
+                    .map(other -> "it is on '%s'".formatted(other.name()))
+                    .orElse("that worker lacks its pool");
+            throw CommandPreconditions.conflict(
+                    "volume_elsewhere",
+                    "Volume '%s' is not available on the instance's worker: %s. Migrate the instance first."
+                            .formatted(volume.name(), where));
+        }
+        if (volume.location().node().isEmpty()) {
+            VolumeRoom.require(resources, volume.spec(), node, volume.spec().bytes());
+        }
     }
 }

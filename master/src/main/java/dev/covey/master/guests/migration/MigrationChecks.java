@@ -74,8 +74,13 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         if (instance.spec().kind() == InstanceClass.REPLICA) {
             throw refusal("it is a replica, which a drain replaces instead");
         }
-        if (instance.spec().owner().isPresent()) {
-            throw refusal("it runs a release command, which must not be interrupted");
+        if (!instance.spec().keepsData()) {
+            throw refusal("it runs a job or a release command, which must not be interrupted");
+        }
+        for (PlacedVolume volume : PlacedVolume.attachedTo(resources, instance.spec())) {
+            volume.usersBeside(resources, instance.id()).stream().findFirst().ifPresent(other -> {
+                throw refusal("it shares volume '%s' with instance '%s'".formatted(volume.name(), other.name()));
+            });
         }
         InstanceStatus status = instance.status()
                 .filter(each ->

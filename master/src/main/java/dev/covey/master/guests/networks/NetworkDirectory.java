@@ -77,7 +77,7 @@ public final class NetworkDirectory {
                 .orElse("");
     }
 
-    /** Returns a cluster's host names, the shortest first; none if it is not in the network. */
+    /** Returns a cluster's host names, its aliases first; none if it is not in the network. */
     public List<String> names(String cluster) {
         return clusters.stream()
                 .filter(each -> each.id().equals(cluster))
@@ -86,7 +86,23 @@ public final class NetworkDirectory {
                 .orElse(List.of());
     }
 
+    /** An alias yields to the names and aliases of older resources, and to the name of any cluster. */
     private List<String> names(Resource<ClusterSpec, ClusterStatus> cluster) {
+        Stream<String> aliases = aliases(cluster).stream()
+                .filter(alias -> Stream.ofNullable(owners.get(alias))
+                        .noneMatch(owner ->
+                                owner.spec() instanceof ClusterSpec || OLDEST_FIRST.compare(owner, cluster) < 0))
+                .filter(alias -> clusters.stream()
+                        .takeWhile(other -> !other.id().equals(cluster.id()))
+                        .noneMatch(older -> aliases(older).contains(alias)));
+        return Stream.concat(aliases, ownNames(cluster).stream()).toList();
+    }
+
+    private static List<String> aliases(Resource<ClusterSpec, ClusterStatus> cluster) {
+        return ElasticSpec.of(cluster.spec()).orElseThrow().aliases();
+    }
+
+    private List<String> ownNames(Resource<ClusterSpec, ClusterStatus> cluster) {
         String host = NetworkNames.host(cluster.name());
         String qualified = NetworkNames.qualified(cluster.name());
         if (cluster.equals(owners.get(host))) {
@@ -149,10 +165,12 @@ public final class NetworkDirectory {
         return free;
     }
 
-    /** Returns the addresses of the members that are healthy and not draining. */
+    /** Returns the addresses of the members that are healthy and not draining. A stateful one has no alternative. */
     private List<String> serving(String cluster, List<Resource<InstanceSpec, InstanceStatus>> members) {
         return ElasticState.of(resources.view(), cluster).stream()
-                .flatMap(state -> members.stream().filter(member -> state.takesConnections(member.id())))
+                .flatMap(state -> members.stream()
+                        .filter(member -> (member.spec().updatesInPlace() && members.size() == 1)
+                                || state.takesConnections(member.id())))
                 .map(member -> member.spec().setting().address())
                 .sorted()
                 .toList();

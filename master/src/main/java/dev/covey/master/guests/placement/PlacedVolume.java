@@ -3,6 +3,7 @@ package dev.covey.master.guests.placement;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.model.guests.storage.VolumeSpec;
@@ -52,6 +53,20 @@ public record PlacedVolume(
         return instance.options().volumes().stream()
                 .flatMap(mount -> resources.get(GuestKinds.VOLUME, mount.volume()).stream())
                 .map(volume -> of(resources, volume))
+                .toList();
+    }
+
+    /** Returns the instances that it is attached to. Only containers on one worker can share it. */
+    public List<Resource<WorkerInstanceSpec, InstanceStatus>> users(Resources resources) {
+        return resources.list(GuestKinds.WORKER_INSTANCE).stream()
+                .filter(each -> each.spec().mounts(id()))
+                .toList();
+    }
+
+    /** Returns the instances that share it with the one of this id. */
+    public List<Resource<WorkerInstanceSpec, InstanceStatus>> usersBeside(Resources resources, String instance) {
+        return users(resources).stream()
+                .filter(each -> !each.id().equals(instance))
                 .toList();
     }
 
@@ -124,6 +139,15 @@ public record PlacedVolume(
         }
         boolean unbound = !location.provisioned() && spec().origin().node().isEmpty();
         return (unbound || location.released()) && hasPoolOn(node);
+    }
+
+    /** Returns whether it {@link #isUsableOn} this worker, and no instance on another one has it. */
+    public boolean isAvailableOn(Resources resources, String node) {
+        return isUsableOn(node)
+                && users(resources).stream()
+                        .flatMap(user -> user.status().stream())
+                        .allMatch(status ->
+                                status.node().isEmpty() || status.node().equals(node));
     }
 
     /** Returns whether a singleton can use the volume here once its old worker is fenced. */

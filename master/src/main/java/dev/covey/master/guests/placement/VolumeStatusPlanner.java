@@ -19,6 +19,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +44,9 @@ public final class VolumeStatusPlanner {
     private final Set<String> blocked = new HashSet<>();
     private final Set<String> replicated = new HashSet<>();
 
+    /** The ids of the instances that use each volume. */
+    private final Map<String, List<String>> users = new HashMap<>();
+
     /** Creates a planner that adds its changes to {@code builder}. */
     public VolumeStatusPlanner(
             Resources resources, ReconcileContext context, TransactionBuilder builder, ReplicaLagTracker lag) {
@@ -50,6 +54,27 @@ public final class VolumeStatusPlanner {
         this.context = context;
         this.builder = builder;
         this.lag = lag;
+        for (var instance : resources.list(GuestKinds.WORKER_INSTANCE)) {
+            instance.spec()
+                    .options()
+                    .volumes()
+                    .forEach(mount -> users.computeIfAbsent(mount.volume(), _ -> new ArrayList<>())
+                            .add(instance.id()));
+        }
+    }
+
+    /** Returns whether a volume has followed an instance in this pass. */
+    public boolean isPlanned(PlacedVolume volume) {
+        return planned.contains(volume.id());
+    }
+
+    /** The instances of elastic clusters come and go without a command that attaches or detaches their volumes. */
+    private void recordUser(PlacedVolume volume) {
+        List<String> present = users.getOrDefault(volume.id(), List.of(""));
+        if (!present.contains(volume.spec().instance())
+                && !PlacedVolume.of(resources, volume.resource()).isUnverified(resources.view())) {
+            builder.update(volume.resource(), volume.spec().attachedTo(present.getFirst()));
+        }
     }
 
     /**
@@ -72,6 +97,8 @@ public final class VolumeStatusPlanner {
                 write(volume);
             } else if (volume.isShared() || !location.provisioned()) {
                 write(volume.at(location.movedTo(node, location.copy())));
+            } else if (instance.canShareVolumes()) {
+                write(volume); // it has followed another container after a restore
             } else {
                 failOver(volume, node);
             }
@@ -103,6 +130,9 @@ public final class VolumeStatusPlanner {
 
     /** Continues a volume of a restored cluster from a copy. Other copies with writes of their own become volumes. */
     public void use(PlacedVolume volume, NewestCopy.UseCopy verdict) {
+        if (isPlanned(volume)) {
+            return; // for another container that shares it
+        }
         VolumeStatus.Location old = volume.location();
         VolumeStatus.Location next = verdict.location();
         boolean same = next.node().equals(old.node()) && next.copy().equals(old.copy());
@@ -243,6 +273,7 @@ public final class VolumeStatusPlanner {
 
     private void write(PlacedVolume before, Optional<VolumeStatus.Failover> failover) {
         planned.add(before.id());
+        recordUser(before);
         Optional<ObservedVolume> report = report(before);
         VolumeStatus.Location old = before.location();
         boolean provisioned = old.provisioned()

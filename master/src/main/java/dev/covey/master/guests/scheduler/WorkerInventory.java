@@ -4,6 +4,7 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.claims.ClaimRegistry;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Resource;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
@@ -85,9 +86,14 @@ public final class WorkerInventory {
 
     /** Returns an instance's requirements while its volumes stay where they are. */
     public ResourceRequirements need(WorkerInstanceSpec instance) {
+        return need(instance, _ -> true);
+    }
+
+    /** The same, given the workers on which the other users of its volumes allow them to be. */
+    public ResourceRequirements need(WorkerInstanceSpec instance, Predicate<String> allowed) {
         return need(
                 instance,
-                PlacedVolume::isUsableOn,
+                (volume, node) -> volume.isUsableOn(node) && allowed.test(node),
                 volume -> volume.location().node().isEmpty());
     }
 
@@ -187,5 +193,21 @@ public final class WorkerInventory {
                         .isPresent()
                 ? Optional.empty()
                 : Optional.of("without Podman, Docker or QEMU (run 'covey node prepare NODE')");
+    }
+
+    /** Refuses a change that the instance's worker cannot honour. */
+    public static void requireRoom(
+            Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next) {
+        old.status().map(InstanceStatus::node).filter(node -> !node.isEmpty()).ifPresent(node -> {
+            WorkerInventory workers = without(resources, old.id());
+            workers.scheduler()
+                    .whyNotChanged(node, workers.need(old.spec()), workers.need(next))
+                    .ifPresent(why -> {
+                        throw CommandPreconditions.conflict(
+                                "no_room",
+                                "The change does not fit: the instance is on a worker %s. Choose another value, or migrate the instance first."
+                                        .formatted(why));
+                    });
+        });
     }
 }

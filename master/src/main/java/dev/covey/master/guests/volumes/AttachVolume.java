@@ -1,15 +1,15 @@
 package dev.covey.master.guests.volumes;
 
+import dev.covey.master.guests.instances.InstanceSettings;
+import dev.covey.master.guests.instances.MemberRequests;
 import dev.covey.master.guests.instances.VolumeAttachments;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
-import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Kind;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
@@ -30,8 +30,9 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
      *
      * @param instance Name or id of the instance.
      * @param path The mount point in a container.
+     * @param readOnly Whether the container can only read it.
      */
-    public record AttachVolumeRequest(String instance, Optional<String> path) {}
+    public record AttachVolumeRequest(String instance, Optional<String> path, Optional<Boolean> readOnly) {}
 
     @Override
     public Kind kind() {
@@ -50,6 +51,7 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
         var instance = resources.find(GuestKinds.WORKER_INSTANCE, request.instance());
         // A member of an elastic cluster may be a node, whose programs a volume could replace.
         instance.spec().owner().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
+        MemberRequests.requireStandalone(instance);
         instance.status()
                 .filter(status -> status.state() == InstanceStatus.State.BLOCKED)
                 .ifPresent(status -> {
@@ -65,32 +67,15 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
                         resources,
                         instance.id(),
                         instance.spec(),
-                        found,
-                        request.path().orElse(""),
+                        new InstanceSettings.MountRequest(found.id(), request.path(), request.readOnly()),
                         builder));
         String row = instance.key().statusRow();
         builder.expect(row, resources.view().get(row).map(StoreRow::modRevision).orElse(0L));
         instance.status()
                 .map(InstanceStatus::node)
                 .filter(node -> !node.isEmpty())
-                .ifPresent(node -> requireUsable(resources, found, node));
+                .ifPresent(node -> VolumeAttachments.requireUsable(resources, found, node));
         return CommandPlan.of(
                 builder, found.resource().key(), "name %s, instance %s".formatted(found.name(), instance.name()));
-    }
-
-    private static void requireUsable(Resources resources, PlacedVolume volume, String node) {
-        if (!volume.isUsableOn(node)) {
-            String where = resources
-                    .get(CoreKinds.NODE, volume.location().node())
-                    .map(other -> "it is on '%s'".formatted(other.name()))
-                    .orElse("that worker lacks its pool");
-            throw CommandPreconditions.conflict(
-                    "volume_elsewhere",
-                    "Volume '%s' is not available on the instance's worker: %s. Migrate the instance first."
-                            .formatted(volume.name(), where));
-        }
-        if (volume.location().node().isEmpty()) {
-            VolumeRoom.require(resources, volume.spec(), node, volume.spec().bytes());
-        }
     }
 }

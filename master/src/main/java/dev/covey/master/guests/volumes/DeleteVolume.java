@@ -5,7 +5,9 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 
@@ -30,7 +32,7 @@ public record DeleteVolume(String volume) implements Command {
     public CommandPlan plan(CommandContext context) {
         PlacedVolume old = PlacedVolume.find(context.resources(), volume);
         VolumeAttachments.requireDetached(context.resources(), old);
-        TransactionBuilder builder = context.newTransaction();
+        TransactionBuilder builder = context.newTransaction().expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER));
         old.delete(builder);
         return CommandPlan.of(builder, old.resource().key(), "name " + old.name());
     }

@@ -1,5 +1,6 @@
 package dev.covey.master.guests.volumes;
 
+import dev.covey.master.guests.instances.MemberRequests;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detaches a volume from its instance. A container must be stopped, because a running one keeps its mounts.
+ * Detaches a volume from its instances. A container must be stopped, because a running one keeps its mounts.
  *
  * @param volume id or name
  */
@@ -39,24 +40,26 @@ public record DetachVolume(String volume) implements Command {
     public CommandPlan plan(CommandContext context) {
         PlacedVolume found = PlacedVolume.find(context.resources(), volume);
         TransactionBuilder builder = context.newTransaction();
-        context.resources()
-                .get(GuestKinds.WORKER_INSTANCE, found.spec().instance())
-                .ifPresent(instance -> {
-                    InstanceOptions options = instance.spec().options();
-                    if (options.rootVolume().equals(Optional.of(found.id()))) {
-                        throw CommandPreconditions.conflict(
-                                "root_volume",
-                                "Instance '%s' boots from '%s'. Only a data volume can be detached."
-                                        .formatted(instance.name(), found.name()));
-                    }
-                    InstanceMigration.requireNone(context.resources(), instance, builder);
-                    requireStoppedIfContainer(instance);
-                    List<VolumeMount> others = options.volumes().stream()
-                            .filter(mount -> !mount.volume().equals(found.id()))
-                            .toList();
-                    builder.update(instance, instance.spec().with(options.withVolumes(others)))
-                            .update(found.resource(), found.spec().attachedTo(""));
-                });
+        var users = found.users(context.resources());
+        users.forEach(instance -> {
+            MemberRequests.requireStandalone(instance);
+            InstanceOptions options = instance.spec().options();
+            if (options.rootVolume().equals(Optional.of(found.id()))) {
+                throw CommandPreconditions.conflict(
+                        "root_volume",
+                        "Instance '%s' boots from '%s'. Only a data volume can be detached."
+                                .formatted(instance.name(), found.name()));
+            }
+            InstanceMigration.requireNone(context.resources(), instance, builder);
+            requireStoppedIfContainer(instance);
+            List<VolumeMount> others = options.volumes().stream()
+                    .filter(mount -> !mount.volume().equals(found.id()))
+                    .toList();
+            builder.update(instance, instance.spec().with(options.withVolumes(others)));
+        });
+        if (!users.isEmpty()) {
+            builder.update(found.resource(), found.spec().attachedTo(""));
+        }
         return CommandPlan.of(builder, found.resource().key(), "name " + found.name());
     }
 

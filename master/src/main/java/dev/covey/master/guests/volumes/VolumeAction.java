@@ -6,7 +6,6 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ShellWords;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
@@ -54,11 +53,11 @@ public enum VolumeAction {
             }
             case ROLL_BACK -> {
                 var _ = find(volume, snapshot);
-                resources
-                        .get(GuestKinds.INSTANCE, volume.spec().instance())
+                volume.users(resources).stream()
                         .filter(instance -> instance.status()
                                 .filter(status -> status.state() == InstanceStatus.State.STOPPED)
                                 .isEmpty())
+                        .findFirst()
                         .ifPresent(instance -> {
                             throw CommandPreconditions.conflict(
                                     "not_stopped",

@@ -11,6 +11,7 @@ import dev.covey.master.platform.dispatch.ObservedStatusRows;
 import dev.covey.master.platform.dispatch.PlacedItem;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ItemStatus;
@@ -43,8 +44,8 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
     @Override
     public List<Key> affected(Resources resources, Key key) {
         Stream<Key> guest = resources.get(GuestKinds.VOLUME, key.id()).stream()
-                .map(volume -> volume.spec().instance())
-                .filter(instance -> !instance.isEmpty())
+                .flatMap(volume -> PlacedVolume.of(resources, volume).users(resources).stream())
+                .map(Resource::id)
                 .flatMap(instance -> InstanceAssignments.withVolumes(resources, instance).stream());
         return Stream.concat(Stream.of(key), guest).toList();
     }

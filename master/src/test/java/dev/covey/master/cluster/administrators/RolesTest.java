@@ -53,7 +53,7 @@ final class RolesTest {
             String.join(
                     "|",
                     ".* ~/(instances|instance-imports|images|flavors|keypairs|secrets|networks|domains|volumes).*",
-                    ".* /v1/clusters(/x/x(:rollback|/domains.*)?)?",
+                    ".* /v1/clusters(/x/x(:rollback|:run|/domains.*)?)?",
                     ".* ~/backup-repositories/x(:verify|/backups.*)",
                     "GET ~/clouds/x/offer",
                     "POST ~/operations(/x:cancel|:bulk)"));

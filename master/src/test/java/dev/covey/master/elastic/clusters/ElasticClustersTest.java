@@ -244,7 +244,7 @@ final class ElasticClustersTest {
     @Test
     void badInputIsRefusedAndNamesTheField() {
         for (List<String> bad : List.of(
-                List.of("\"port\": 80", "\"port\": 0", "port"),
+                List.of("\"port\": 80", "\"port\": 0, \"instancePort\": 80", "port"),
                 List.of("\"port\": 80", "\"port\": \"x\"", "port"),
                 List.of("\"port\": 80", "\"port\": 80, \"colour\": 1", "colour"),
                 List.of("\"minSize\": 2", "\"minSize\": 101", "minSize"),

@@ -2,6 +2,7 @@ package dev.covey.master.elastic.control;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.clusters.ChangeElasticCluster;
+import dev.covey.master.elastic.clusters.CreateElasticCluster;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedBalancer.Health;
@@ -94,6 +95,11 @@ public final class ElasticFixture {
     /** Whether instances of the image "broken" exit every second, instead of hanging. */
     boolean crashing;
 
+    /** Whether the member of a stateful cluster still runs its previous version. */
+    boolean downloading;
+
+    private Optional<Integer> runningVersion = Optional.empty();
+
     /** How long an instance needs from its start until it passes a check. */
     int startupSeconds;
 
@@ -169,7 +175,7 @@ public final class ElasticFixture {
                         Optional.of(new ObservedNode.Capacity(
                                 4000,
                                 16 * GIBIBYTE,
-                                GIBIBYTE,
+                                16 * GIBIBYTE,
                                 true,
                                 true,
                                 true,
@@ -472,6 +478,18 @@ public final class ElasticFixture {
         return plan.subject();
     }
 
+    /** Creates a cluster of the image "one" as the API does, with single quotes in the JSON. Its name is its id. */
+    ElasticFixture create(String name, String json) {
+        run(new CreateElasticCluster(
+                name,
+                ids.id(),
+                name,
+                LabelPatch.UNCHANGED,
+                Json.readObject(Json.utf8(json.replace('\'', '"'))).put("image", "one"),
+                SEALS));
+        return this;
+    }
+
     /** Updates the cluster as the API does, with single quotes in the JSON. */
     Key patch(String json) {
         return run(new ChangeElasticCluster(
@@ -487,7 +505,7 @@ public final class ElasticFixture {
     /** Reports what a worker would: a stop, the end of a release command, or a running instance. */
     private ObservedInstance observed(
             Resource<InstanceSpec, InstanceStatus> instance, String node, ReportedState state) {
-        if (instance.spec().owner().filter(InstanceSpec.Owner::isRelease).isPresent()) {
+        if (instance.spec().owner().filter(InstanceSpec.Owner::isJob).isPresent()) {
             releases.add(instance.id());
             if (releaseExit.isPresent()) {
                 String message = "It exited (exit code %d).".formatted(releaseExit.get());
@@ -507,7 +525,13 @@ public final class ElasticFixture {
                     node, ReportedState.FAILED, exit.message(), Optional.empty(), Optional.empty(), Optional.of(exit));
         }
         startedAt.putIfAbsent(instance.id(), bench.clock.instant());
-        return new ObservedInstance(node, state, "");
+        if (instance.spec().updatesInPlace() && !downloading) {
+            runningVersion = instance.spec().owner().flatMap(InstanceSpec.Owner::memberVersion);
+        }
+        return new ObservedInstance(node, state, "")
+                .withVersion(runningVersion)
+                .withHealthy(Optional.of(health(instance.id(), false) == Health.UP)
+                        .filter(_ -> instance.spec().ports().isEmpty()));
     }
 
     boolean hasStarted(String instance) {

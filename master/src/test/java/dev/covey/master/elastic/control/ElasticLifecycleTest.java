@@ -144,9 +144,9 @@ final class ElasticLifecycleTest {
 
     @Test
     void aReleaseCommandGetsAShellOnlyIfItNeedsOne() {
-        assertThat(new LifecyclePolicy(9, 9, " /app  migrate --to=3 ", 9).releaseArguments())
-                .containsExactly("/app", "migrate", "--to=3");
-        for (String command : List.of("a && b", "A=1 b", "a $B", "a 'b c'", "a\nb")) {
+        assertThat(new LifecyclePolicy(9, 9, " /app  migrate --to=3 'b c' ", 9).releaseArguments())
+                .containsExactly("/app", "migrate", "--to=3", "b c");
+        for (String command : List.of("a && b", "A=1 b", "a $B", "a 'b", "a \"$B\"", "a\nb")) {
             assertThat(new LifecyclePolicy(9, 9, command, 9).releaseArguments())
                     .containsExactly("/bin/sh", "-c", command);
         }

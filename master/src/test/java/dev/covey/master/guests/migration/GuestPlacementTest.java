@@ -307,8 +307,7 @@ final class GuestPlacementTest extends PlacementFixture {
         put(
                 ObservedVolume.PREFIX + "data",
                 new ObservedVolume("a", "data-0", 1, ReportedState.ACTIVE, "", false, Optional.empty()));
-        engine.seed.change(GuestKinds.VOLUME, "data", spec -> spec.attachedTo(""));
-        engine.settle();
+        assertThat(PlacedVolume.find(resources(), "data").spec().instance()).isEmpty();
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
                 .as("by an old report")
                 .isFalse();

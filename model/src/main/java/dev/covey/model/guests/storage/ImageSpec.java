@@ -93,4 +93,9 @@ public record ImageSpec(
         return Stream.concat(Stream.of(new ImageBlob(digest, bytes)), layers().stream())
                 .toList();
     }
+
+    /** Returns what its configuration says; nothing unless it was pulled. */
+    public PulledImage.ImageDeclarations declares() {
+        return pulled.map(PulledImage::declares).orElse(PulledImage.ImageDeclarations.NONE);
+    }
 }

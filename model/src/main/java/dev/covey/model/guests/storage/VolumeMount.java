@@ -2,6 +2,7 @@ package dev.covey.model.guests.storage;
 
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Setting;
 
 /**
  * A volume that is attached to an instance.
@@ -9,8 +10,13 @@ import dev.covey.model.FieldChecks;
  * @param volume its id
  * @param path the mount point in a container; for a virtual machine {@link #ROOT} or empty
  * @param serial by which a virtual machine knows the disk, if that is not the volume's name
+ * @param readOnly whether a container can only read it
  */
-public record VolumeMount(String volume, String path, String serial) {
+public record VolumeMount(
+        String volume,
+        String path,
+        String serial,
+        @Setting(byDefault = "false") boolean readOnly) {
 
     /** The path of a virtual machine's root disk. */
     public static final String ROOT = "/";
@@ -26,7 +32,7 @@ public record VolumeMount(String volume, String path, String serial) {
 
     /** Creates a mount whose disk is known by the volume's name. */
     public VolumeMount(String volume, String path) {
-        this(volume, path, "");
+        this(volume, path, "", false);
     }
 
     /** Returns by which serial number a virtual machine knows the disk, for example in its fstab. */

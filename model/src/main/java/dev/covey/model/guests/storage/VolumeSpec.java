@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param bytes its size, a multiple of {@link #ALIGNMENT}; it can only grow
  * @param pool id of its pool; empty for the default pool
- * @param instance id of the instance that it is attached to; empty for none
+ * @param instance id of the instance that it is attached to, or of one of the containers that share it; empty for none
  * @param holdsData whether anything can have been written to it
  * @param filling id of the operation that is writing its content; it cannot be attached meanwhile
  * @param deleting whether a worker is deleting it from its shared pool

@@ -46,6 +46,9 @@ final class BackendSection {
         rules.add("balance roundrobin");
         rules.add("timeout check " + policy.healthTimeoutSeconds() + "s");
         rules.addAll(balancer.getHttp() ? http(name) : tcp());
+        if (balancer.getBackend().getHoldsRequests()) {
+            rules.addAll(HoldRules.lines(name, balancer.getHttp()));
+        }
         rules.add("default-server " + serverOptions());
         members.forEach(
                 each -> rules.add("server %s %s weight %s".formatted(each.name(), each.address(), each.weight())));
@@ -60,8 +63,8 @@ final class BackendSection {
      * sooner, and two mark the member down.
      */
     String serverOptions() {
-        String check =
-                "check inter %ds fastinter 250ms downinter 1s fall 2 rise 1".formatted(policy.healthIntervalSeconds());
+        String check = "check inter %ds fastinter 250ms downinter %s fall 2 rise 1"
+                .formatted(policy.healthIntervalSeconds(), balancer.getBackend().getHoldsRequests() ? "250ms" : "1s");
         if (balancer.getHttp()) {
             return check + POOL + (policy.http2() ? " proto h2" : "");
         }

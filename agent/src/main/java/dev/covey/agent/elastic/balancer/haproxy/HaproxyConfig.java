@@ -13,6 +13,12 @@ final class HaproxyConfig {
     /** The name of the backend in a process that has only one. */
     static final String BACKEND = "members";
 
+    /** The Lua actions that the rules use. */
+    static final String SCRIPT = RetryRules.SCRIPT + HoldRules.SCRIPT;
+
+    /** The name of {@link #SCRIPT} in the directory of the process. */
+    static final String SCRIPT_FILE = "actions.lua";
+
     private static final int TLS = 443;
     private static final String OPEN_FILES = "Max open files";
     private static final String PROCESS_LIMITS = KernelFiles.read(Path.of("/proc/self/limits"));
@@ -52,7 +58,7 @@ final class HaproxyConfig {
                 "    maxconn " + maxConnections(PROCESS_LIMITS),
                 "    stats socket " + socket + " mode 600 level admin expose-fd listeners",
                 "    ssl-default-bind-options ssl-min-ver TLSv1.2",
-                "    lua-load ../" + RetryRules.SCRIPT_FILE,
+                "    lua-load ../" + SCRIPT_FILE,
                 // The cookies and tokens of single sign-on outgrow HAProxy's 16 KB and 101 headers.
                 "    tune.bufsize 32768",
                 "    tune.http.maxhdr 256");

@@ -16,7 +16,7 @@ record HaproxyFiles(String text, Map<String, String> maps, List<CertificateItem>
 
     /** Returns a digest that differs whenever a file does. */
     String fingerprint() {
-        StringBuilder all = new StringBuilder(text).append(RetryRules.SCRIPT);
+        StringBuilder all = new StringBuilder(text).append(HaproxyConfig.SCRIPT);
         new TreeMap<>(maps).forEach((name, content) -> all.append(name).append(content));
         certificates.forEach(each -> all.append(each.getChain()));
         return Sha256Digests.hex(all.toString());

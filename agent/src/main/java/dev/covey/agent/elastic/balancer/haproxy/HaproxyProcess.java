@@ -178,7 +178,7 @@ final class HaproxyProcess {
         for (Map.Entry<String, String> map : files.maps().entrySet()) {
             writeIfChanged(directory.resolve(map.getKey()), map.getValue());
         }
-        writeIfChanged(directory.resolve(RetryRules.SCRIPT_FILE), RetryRules.SCRIPT);
+        writeIfChanged(directory.resolve(HaproxyConfig.SCRIPT_FILE), HaproxyConfig.SCRIPT);
         Path file = directory.resolve("haproxy.cfg");
         writeIfChanged(file, files.text() + "global\n    description " + fingerprint + "\n");
         return file;

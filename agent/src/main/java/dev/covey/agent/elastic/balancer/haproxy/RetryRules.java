@@ -15,9 +15,6 @@ import java.util.List;
  */
 final class RetryRules {
 
-    /** The name of {@link #SCRIPT} in the directory of the process. */
-    static final String SCRIPT_FILE = "no-response.lua";
-
     /**
      * Runs only for requests that fail. HAProxy 3.0 also runs it when the client has left, which is no error.
      *

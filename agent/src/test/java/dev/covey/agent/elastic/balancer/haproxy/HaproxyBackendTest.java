@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the real HAProxy checks, chooses and retries members. */
 final class HaproxyBackendTest {
@@ -149,6 +150,40 @@ final class HaproxyBackendTest {
                         .getInputStream())
                 .asString(ISO_8859_1)
                 .containsSubsequence("[502]", "[200]");
+    }
+
+    /** The first request comes before the checks notice, and the second afterwards. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void requestsWaitForTheOnlyMemberOfAStatefulCluster(boolean http) throws IOException {
+        int port = FreePorts.block();
+        try (ScriptedMember old = new ScriptedMember("only", port, this::application)) {
+            balancer.setHttp(http)
+                    .clearMembers()
+                    .addMembers(old.item())
+                    .getBackendBuilder()
+                    .setHoldsRequests(true);
+            awaitMembers();
+        }
+        try (Socket early = post()) {
+            until(() -> !serve().getFirst().getUp());
+            try (Socket late = post()) {
+                members.add(new ScriptedMember("only", port, this::application));
+                assertThat(List.of(early, late))
+                        .allSatisfy(client -> assertThat(client.getInputStream())
+                                .asString(ISO_8859_1)
+                                .startsWith(OK));
+            }
+        }
+        assertThat(received("/order")).isEqualTo(2);
+    }
+
+    private Socket post() throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), balancer.getPort());
+        socket.setSoTimeout((int) BOUND.toMillis());
+        socket.getOutputStream()
+                .write("POST /order HTTP/1.1\r\nHost: shop\r\nConnection: close\r\n\r\n".getBytes(ISO_8859_1));
+        return socket;
     }
 
     @Test

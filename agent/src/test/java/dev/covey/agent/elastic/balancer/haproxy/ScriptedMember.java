@@ -23,13 +23,18 @@ final class ScriptedMember implements AutoCloseable {
     final Queue<String> heads = new ConcurrentLinkedQueue<>();
 
     final String name;
-    private final ServerSocket server = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
+    private final ServerSocket server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final UnaryOperator<String> script;
     private final CompletableFuture<Void> accepting;
 
     /** The script returns the status and reason for a request's head; empty for no answer. */
     ScriptedMember(String name, UnaryOperator<String> script) throws IOException {
+        this(name, 0, script);
+    }
+
+    ScriptedMember(String name, int port, UnaryOperator<String> script) throws IOException {
+        server = new ServerSocket(port, 200, InetAddress.getLoopbackAddress());
         this.name = name;
         this.script = script;
         accepting = CompletableFuture.runAsync(this::accept, threads);

@@ -16,10 +16,12 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Computes the next status of instances during one pass of the instances controller, and adds to the transaction what
@@ -182,7 +184,29 @@ record InstanceStatusPlanner(
         if (instance.owner().isPresent() && !instance.running()) {
             return new InstanceStatus(InstanceStatus.State.PENDING, "", "It is waiting for its join string.");
         }
-        ResourceRequirements requirements = rescheduler.workers().need(instance);
+        Set<String> workers = new HashSet<>();
+        for (PlacedVolume volume : PlacedVolume.attachedTo(rescheduler.resources(), instance)) {
+            var others = volume.usersBeside(rescheduler.resources(), resource.id());
+            others.forEach(other -> InstanceMigration.expectUnchanged(view(), other.id(), builder));
+            List<String> placed = others.stream()
+                    .flatMap(other -> other.status().stream())
+                    .map(InstanceStatus::node)
+                    .filter(node -> !node.isEmpty())
+                    .toList();
+            if ((placed.isEmpty() && volumes.isPlanned(volume))
+                    || others.stream()
+                            .anyMatch(other ->
+                                    InstanceMigration.active(view(), other.id()).isPresent())) {
+                return new InstanceStatus(
+                        InstanceStatus.State.PENDING,
+                        "",
+                        "It is waiting until volume '%s' has a worker.".formatted(volume.name()));
+            }
+            workers.addAll(placed);
+        }
+        // Even a volume that has no data yet must stay with the containers that share it.
+        ResourceRequirements requirements =
+                rescheduler.workers().need(instance, node -> workers.stream().allMatch(node::equals));
         SpreadPlacer placer = rescheduler.placer();
         return placer.place(instance, requirements)
                 .map(node -> new InstanceStatus(InstanceStatus.State.PENDING, node.id(), ""))

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.Copyable;
 import dev.covey.model.ReportedState;
 import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceStatus;
@@ -16,14 +17,30 @@ import java.util.Optional;
  * @param why the reason in one sentence, if the instance does not run
  * @param migration the number of the latest migration that the worker knew of
  * @param exit the instance's last exit since the worker's agent started
+ * @param healthy whether a member passes its health command, or runs if it has neither that nor a port
+ * @param version the version of its stateful cluster that it was last seen running
  */
+@Copyable
 public record ObservedInstance(
         String node,
         ReportedState state,
         String why,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceStatus.Applied> applied,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> migration,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceExit> exit) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceExit> exit,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> healthy,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> version)
+        implements ObservedInstanceBuilder.With {
+    /** Creates the report of an instance that is no member of an elastic cluster. */
+    public ObservedInstance(
+            String node,
+            ReportedState state,
+            String why,
+            Optional<InstanceStatus.Applied> applied,
+            Optional<Long> migration,
+            Optional<InstanceExit> exit) {
+        this(node, state, why, applied, migration, exit, Optional.empty(), Optional.empty());
+    }
 
     /** Creates a report of the state alone. */
     public ObservedInstance(String node, ReportedState state, String why) {

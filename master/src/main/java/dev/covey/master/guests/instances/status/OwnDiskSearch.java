@@ -59,7 +59,7 @@ public final class OwnDiskSearch {
     private static boolean applies(Resources resources, WorkerInstanceSpec instance) {
         return resources.view().incarnation() != 1
                 && instance.kind() != InstanceClass.REPLICA
-                && instance.owner().isEmpty()
+                && instance.keepsData()
                 && instance.options().rootVolume().isEmpty()
                 && instance.options().volumes().stream()
                         .flatMap(mount -> resources.get(GuestKinds.VOLUME, mount.volume()).stream())

@@ -2,6 +2,7 @@ package dev.covey.master.guests.instances.tasks;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.instances.InstanceFailure;
 import dev.covey.master.guests.instances.MemberRequests;
 import dev.covey.master.guests.instances.WorkerInstanceCheck;
@@ -142,12 +143,24 @@ public final class InstanceConsoleEndpoints {
     private ApiResponse log(ApiCall call) {
         ReadLog.Builder what = LogQuery.of(call);
         Optional<InstanceFailure> failure = failure(call);
+        Optional<JobRun> ended = endedRun(call);
         if (failure.isPresent()) {
             return failureLog(failure.get(), what);
         }
-        NodeRequestBroker.ActiveRequest request =
-                ask(call, NodeRequest.newBuilder().setReadLog(what));
+        NodeRequestBroker.ActiveRequest request = ended.map(run -> broker.ask(
+                        run.node(),
+                        NodeRequest.newBuilder().setInstance(run.instance()).setReadLog(what)))
+                .orElseGet(() -> ask(call, NodeRequest.newBuilder().setReadLog(what)));
         return ApiResponse.stream(SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).pass());
+    }
+
+    /** The container of a run is deleted when it ends, but its log stays on its worker. */
+    private Optional<JobRun> endedRun(ApiCall call) {
+        Resources resources = executor.reader().local();
+        String instance = call.variable("instance");
+        return JobRun.find(resources.view(), instance)
+                .filter(run -> !run.node().isEmpty()
+                        && resources.named(GuestKinds.INSTANCE, instance).isEmpty());
     }
 
     /** Returns the failure whose log is meant: on request, or because the instance is gone. */
@@ -304,7 +317,7 @@ public final class InstanceConsoleEndpoints {
         Resource<InstanceSpec, InstanceStatus> instance =
                 resources.find(GuestKinds.INSTANCE, call.variable("instance"));
         requireAdminForNode(call);
-        MemberRequests.requireNoRelease(instance);
+        MemberRequests.requireNoJob(instance);
         if (MemberRequests.isBalanced(resources, instance.spec())) {
             return executor.finish(call, new RestartMember(instance.id()));
         }

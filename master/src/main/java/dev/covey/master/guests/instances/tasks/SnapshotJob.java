@@ -81,7 +81,7 @@ public record SnapshotJob(ImageReceiver receiver, Consumer<Duration> pause) impl
     private void awaitDrain(JobContext context, Resource<InstanceSpec, InstanceStatus> instance)
             throws InterruptedException {
         Optional<ElasticSpec> cluster =
-                MemberRequests.cluster(context.resources(), instance.spec()).filter(ElasticSpec::usesWorkerBalancers);
+                MemberRequests.cluster(context.resources(), instance.spec()).filter(ElasticSpec::runsApplication);
         if (cluster.isEmpty()) {
             return;
         }

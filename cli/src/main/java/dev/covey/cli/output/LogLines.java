@@ -1,4 +1,4 @@
-package dev.covey.cli.command.elastic;
+package dev.covey.cli.output;
 
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Splits an instance's output into lines, so that those of several instances do not mix. Not thread-safe. */
-final class LogLines extends OutputStream {
+public final class LogLines extends OutputStream {
 
     /** A longer line is passed on in pieces. */
     private static final int MAX_LINE_BYTES = 64 << 10;
@@ -15,7 +15,8 @@ final class LogLines extends OutputStream {
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private final Consumer<String> lines;
 
-    LogLines(Consumer<String> lines) {
+    /** Passes each line on, without its end. */
+    public LogLines(Consumer<String> lines) {
         this.lines = lines;
     }
 
@@ -23,7 +24,7 @@ final class LogLines extends OutputStream {
      * Returns the lines of {@code latest} that follow what was {@code printed}. Logs have no positions, so the longest
      * overlap decides.
      */
-    static <T> List<T> after(List<T> printed, List<T> latest) {
+    public static <T> List<T> after(List<T> printed, List<T> latest) {
         int best = 0;
         int from = 0;
         for (int end = 1; end <= latest.size(); end++) {

@@ -1,0 +1,94 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.api.Api;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.InstanceOutputPrinter;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * One run of a command in an elastic cluster, for {@code covey cluster run} and {@code covey apply}. For one thread.
+ */
+public final class ClusterRun {
+    private static final String LATE = "The command is still running. See 'covey cluster runs'.";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    private final ApiClient client;
+    private final String cluster;
+    private final Api.Instance container;
+
+    /**
+     * Starts the run.
+     *
+     * @param cluster its path in the API
+     * @param command empty for a job's own command
+     */
+    public ClusterRun(ApiClient client, String cluster, List<String> command) {
+        this.client = client;
+        this.cluster = cluster;
+        this.container = Api.Instance.of(client.post(cluster + ":run", new Api.StartRunRequest().command(command)));
+    }
+
+    /** Returns its container, as it was created. */
+    public Api.Instance container() {
+        return container;
+    }
+
+    /** Copies its output, and returns its outcome, also after a change of master. Throws after the timeout. */
+    public Api.Elastic.Run follow(
+            InstanceOutputPrinter printer, Consumer<String> notes, InstantSource clock, Duration timeout) {
+        Thread copying = Thread.startVirtualThread(() -> copyOutput(client.copy(), printer, notes));
+        try {
+            Api.Elastic.Run ended = outcome(new ApplyWaiter(client, notes, clock, timeout)
+                            .until(cluster, reply -> outcome(reply).isPresent(), LATE))
+                    .orElseThrow();
+            if (ended.hasExitCode()) {
+                copying.join();
+            }
+            return ended;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CliException(ExitCode.UNKNOWN, LATE);
+        } finally {
+            copying.interrupt();
+        }
+    }
+
+    private Optional<Api.Elastic.Run> outcome(ApiReply reply) {
+        return Api.Cluster.of(reply).elastic().runs().stream()
+                .filter(run ->
+                        run.instance().equals(container.id()) && !run.state().equalsIgnoreCase("running"))
+                .findFirst();
+    }
+
+    private void copyOutput(ApiClient own, InstanceOutputPrinter printer, Consumer<String> notes) {
+        String path = DeclaredKind.INSTANCE.path() + "/" + ApiClient.encodeSegment(container.id());
+        try {
+            while (!Thread.currentThread().isInterrupted() && isUnstarted(own, path)) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            }
+            int _ = printer.copy(own.events(path + "/log?follow=true&lines=100000"), _ -> {});
+        } catch (CliException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                notes.accept("The output is incomplete. " + e.getMessage());
+            }
+        }
+    }
+
+    private static boolean isUnstarted(ApiClient own, String path) {
+        try {
+            return Set.of("Pending", "Failed")
+                    .contains(Api.Instance.of(own.get(path)).status().state());
+        } catch (CliException e) {
+            return e.exit() == ExitCode.UNAVAILABLE; // if it is gone, its worker still has the log
+        }
+    }
+}

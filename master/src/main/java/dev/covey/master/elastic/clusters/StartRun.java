@@ -1,0 +1,77 @@
+package dev.covey.master.elastic.clusters;
+
+import dev.covey.master.elastic.control.JobRuns;
+import dev.covey.master.guests.groups.JobRun;
+import dev.covey.master.guests.scheduler.InstanceShape;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
+
+/**
+ * Runs a command once in a new container of an elastic cluster. The result is that container.
+ *
+ * @param cluster id
+ * @param command empty for a job's own command
+ */
+public record StartRun(String cluster, List<String> command) implements Command {
+    private static final int MAX_RUNNING = 10;
+
+    @Override
+    public Kind kind() {
+        return CoreKinds.CLUSTER;
+    }
+
+    @Override
+    public String verb() {
+        return "run";
+    }
+
+    @Override
+    public boolean isEssential() {
+        return false;
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
+        var found = resources.require(CoreKinds.CLUSTER, cluster);
+        ElasticSpec spec = ElasticSpec.of(found.spec()).orElseThrow();
+        if (!spec.runsApplication()
+                || InstanceShape.isMachine(resources, spec.member().onWorker().orElseThrow())) {
+            throw CommandPreconditions.conflict(
+                    "not_on_workers",
+                    "Only a cluster that runs an application in containers on workers can run a command.");
+        }
+        // A second copy of a database would open the files of the first.
+        FieldChecks.require(
+                spec.jobs().job() || !command.isEmpty(), "command", "is required unless the cluster is a job.");
+        JobRuns runs = new JobRuns(found, resources, context.now());
+        if (runs.running().size() >= MAX_RUNNING) {
+            throw CommandPreconditions.conflict(
+                    "too_many_runs",
+                    "The cluster is running %d commands already. See 'covey cluster runs'.".formatted(MAX_RUNNING));
+        }
+        var version = runs.releasedVersion()
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "not_released", "The cluster's release command has not succeeded yet."));
+        TransactionBuilder builder = context.newTransaction().expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER));
+        JobRun run = runs.start(context.ids().id(), JobRun.RunTrigger.REQUEST, version, command, builder);
+        return CommandPlan.of(builder, new Key(GuestKinds.INSTANCE, run.instance()), "name " + run.name());
+    }
+
+    /** Omits the command, which may hold secret values. */
+    @Override
+    public String toString() {
+        return "StartRun[" + cluster + "]";
+    }
+}

@@ -1,0 +1,82 @@
+package dev.covey.master.elastic.clusters;
+
+import dev.covey.master.guests.instances.VolumeAttachments;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.WorkerInventory;
+import dev.covey.master.platform.command.DataLossRule;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.stream.Stream;
+
+/** The checks that keep a change of an elastic cluster from separating its instance and that instance's data. */
+public final class StatefulClusters {
+    /** A cluster that is deleted, or is no longer stateful, deletes its instance. */
+    public static final DataLossRule DATA_LOSS = new DataLossRule(CoreKinds.CLUSTER, StatefulClusters::losses);
+
+    private StatefulClusters() {}
+
+    private static Stream<String> losses(String cluster, Resources before, Resources after) {
+        return members(before, cluster)
+                .filter(_ -> isStateful(before, cluster) && !isStateful(after, cluster))
+                .map(member ->
+                        "The own disk of instance '%s' is deleted, with any VOLUME of its image. Covey's volumes are kept."
+                                .formatted(member.name()));
+    }
+
+    private static boolean isStateful(Resources resources, String cluster) {
+        return resources
+                .get(CoreKinds.CLUSTER, cluster)
+                .flatMap(found -> ElasticSpec.of(found.spec()))
+                .filter(ElasticSpec::stateful)
+                .isPresent();
+    }
+
+    /**
+     * Refuses a template that the worker of the cluster's instance cannot run, and keeps its volumes from being
+     * deleted.
+     */
+    static void check(Resources resources, String cluster, ElasticSpec spec, TransactionBuilder builder) {
+        if (!spec.stateful()) {
+            requireNoMigration(resources, cluster, builder);
+            return;
+        }
+        builder.expectUnchanged(Key.specPrefix(GuestKinds.VOLUME));
+        WorkerInstanceSpec template = spec.member().onWorker().orElseThrow();
+        members(resources, cluster).forEach(member -> {
+            member.status()
+                    .map(InstanceStatus::node)
+                    .filter(node -> !node.isEmpty())
+                    .ifPresent(node -> PlacedVolume.attachedTo(resources, template)
+                            .forEach(volume -> VolumeAttachments.requireUsable(resources, volume, node)));
+            // The release command would be the first to mount it, and would fill it from the image.
+            FieldChecks.require(
+                    spec.lifecycle().releaseCommand().isEmpty()
+                            || PlacedVolume.attachedTo(resources, template).stream()
+                                    .allMatch(volume -> volume.spec().holdsData()
+                                            || member.spec().mounts(volume.id())),
+                    "volumes",
+                    "cannot get a new volume while the cluster has a release command. Roll it out once without the command.");
+            WorkerInventory.requireRoom(resources, member, template);
+        });
+    }
+
+    /** Refuses a change that deletes the cluster's instance while that migrates. */
+    static void requireNoMigration(Resources resources, String cluster, TransactionBuilder builder) {
+        members(resources, cluster).forEach(member -> InstanceMigration.requireNone(resources, member, builder));
+    }
+
+    private static Stream<Resource<WorkerInstanceSpec, InstanceStatus>> members(Resources resources, String cluster) {
+        return resources.stream(GuestKinds.WORKER_INSTANCE)
+                .filter(each -> each.spec().updatesInPlace()
+                        && each.spec().owner().orElseThrow().cluster().equals(cluster));
+    }
+}
