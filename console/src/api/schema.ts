@@ -143,6 +143,7 @@ export interface ApplyFirewallRequest {
 export interface AttachVolumeRequest {
   instance: string;
   path?: string | null;
+  readOnly?: boolean | null;
 }
 
 export interface Audit {
@@ -548,12 +549,28 @@ export interface CreateClusterRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  entrypoint?: string[];
+  runAs?: string;
+  workingDirectory?: string;
+  sharedMemoryBytes?: number;
+  ulimits?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
   userData?: string;
   zone?: string;
   shutdownSeconds?: number;
+  volumes?: {
+    volume: string;
+    path?: string | null;
+    readOnly?: boolean | null;
+  }[];
+  stateful?: boolean;
+  together?: string;
+  healthCommand?: string;
+  healthCommandIntervalSeconds?: number;
+  healthCommandTimeoutSeconds?: number;
+  healthCommandRetries?: number;
   minSize?: number;
   maxSize?: number;
   scaleOutThreshold?: number;
@@ -587,6 +604,10 @@ export interface CreateClusterRequest {
   unhealthyTimeoutSeconds?: number;
   releaseCommand?: string;
   releaseTimeoutSeconds?: number;
+  job?: boolean;
+  cron?: string;
+  runTimeoutSeconds?: number;
+  aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
     maxSurge?: number;
@@ -686,6 +707,11 @@ export interface CreateInstanceRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  entrypoint?: string[];
+  runAs?: string;
+  workingDirectory?: string;
+  sharedMemoryBytes?: number;
+  ulimits?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -713,6 +739,7 @@ export interface CreateInstanceRequest {
   volumes?: {
     volume: string;
     path?: string | null;
+    readOnly?: boolean | null;
   }[] | null;
   labels?: Record<string, string | null>;
 }
@@ -928,6 +955,11 @@ export interface Elastic {
   userData: boolean;
   capabilities: string[];
   maxProcesses: number;
+  entrypoint: string[];
+  runAs: string;
+  workingDirectory: string;
+  sharedMemoryBytes: number;
+  ulimits: string[];
   command: string[];
   environment: string[];
   secrets: Record<string, string>;
@@ -972,6 +1004,31 @@ export interface Elastic {
   unhealthyTimeoutSeconds: number;
   releaseCommand: string;
   releaseTimeoutSeconds: number;
+  job: boolean;
+  cron: string;
+  runTimeoutSeconds: number;
+  healthCommand: string;
+  healthCommandIntervalSeconds: number;
+  healthCommandTimeoutSeconds: number;
+  healthCommandRetries: number;
+  volumes: Mount[];
+  stateful: boolean;
+  together: string;
+  aliases: string[];
+  runs: {
+    version: number;
+    state: "running" | "succeeded" | "failed";
+    instance: string;
+    name: string;
+    node: string;
+    since: string;
+    message: string;
+    trigger: "request" | "schedule" | "release";
+    command: string;
+    startedAt: string;
+    exitCode: number | null;
+  }[];
+  nextRunAt: string | null;
   createBastion: boolean;
   bastionImage: string;
   bastionPort: number;
@@ -1012,6 +1069,10 @@ export interface Elastic {
     node: string;
     since: string;
     message: string;
+    trigger: "request" | "schedule" | "release";
+    command: string;
+    startedAt: string;
+    exitCode: number | null;
   } | null;
   size: number;
   healthy: number;
@@ -1434,6 +1495,11 @@ export interface Instance {
   userData: boolean;
   capabilities: string[];
   maxProcesses: number;
+  entrypoint: string[];
+  runAs: string;
+  workingDirectory: string;
+  sharedMemoryBytes: number;
+  ulimits: string[];
   command: string[];
   environment: string[];
   secrets: Record<string, string>;
@@ -1768,6 +1834,7 @@ export interface Mount {
   name: string;
   path: string;
   bytes: number;
+  readOnly: boolean;
 }
 
 export interface Network {
@@ -2329,12 +2396,28 @@ export interface SimulateScalingRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  entrypoint?: string[];
+  runAs?: string;
+  workingDirectory?: string;
+  sharedMemoryBytes?: number;
+  ulimits?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
   userData?: string;
   zone?: string;
   shutdownSeconds?: number;
+  volumes?: {
+    volume: string;
+    path?: string | null;
+    readOnly?: boolean | null;
+  }[];
+  stateful?: boolean;
+  together?: string;
+  healthCommand?: string;
+  healthCommandIntervalSeconds?: number;
+  healthCommandTimeoutSeconds?: number;
+  healthCommandRetries?: number;
   minSize?: number;
   maxSize?: number;
   scaleOutThreshold?: number;
@@ -2368,6 +2451,10 @@ export interface SimulateScalingRequest {
   unhealthyTimeoutSeconds?: number;
   releaseCommand?: string;
   releaseTimeoutSeconds?: number;
+  job?: boolean;
+  cron?: string;
+  runTimeoutSeconds?: number;
+  aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
     maxSurge?: number;
@@ -2441,6 +2528,10 @@ export interface StartOidcLoginRequest {
 export interface StartRotationRequest {
   what: "nodes" | "authority" | "database";
   node?: string | null;
+}
+
+export interface StartRunRequest {
+  command?: string[] | null;
 }
 
 export interface Status {
@@ -2602,12 +2693,28 @@ export interface UpdateClusterRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  entrypoint?: string[];
+  runAs?: string;
+  workingDirectory?: string;
+  sharedMemoryBytes?: number;
+  ulimits?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
   userData?: string;
   zone?: string;
   shutdownSeconds?: number;
+  volumes?: {
+    volume: string;
+    path?: string | null;
+    readOnly?: boolean | null;
+  }[];
+  stateful?: boolean;
+  together?: string;
+  healthCommand?: string;
+  healthCommandIntervalSeconds?: number;
+  healthCommandTimeoutSeconds?: number;
+  healthCommandRetries?: number;
   minSize?: number;
   maxSize?: number;
   scaleOutThreshold?: number;
@@ -2641,6 +2748,10 @@ export interface UpdateClusterRequest {
   unhealthyTimeoutSeconds?: number;
   releaseCommand?: string;
   releaseTimeoutSeconds?: number;
+  job?: boolean;
+  cron?: string;
+  runTimeoutSeconds?: number;
+  aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
     maxSurge?: number;
@@ -2737,6 +2848,11 @@ export interface UpdateInstanceRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  entrypoint?: string[];
+  runAs?: string;
+  workingDirectory?: string;
+  sharedMemoryBytes?: number;
+  ulimits?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -4476,6 +4592,13 @@ export interface Paths {
       answer: Cluster | Operation;
     };
   };
+  "/v1/clusters/{name}/{id}:run": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: StartRunRequest;
+      answer: Instance;
+    };
+  };
   "/v1/clusters/{name}/{id}/history": {
     GET: { query: { seconds?: number }; answer: ElasticMetrics };
   };
@@ -4694,6 +4817,7 @@ export interface Requests {
   BackupFileRequest: BackupFileRequest;
   SimulateScalingRequest: SimulateScalingRequest;
   RollbackRequest: RollbackRequest;
+  StartRunRequest: StartRunRequest;
   AddDomainRequest: AddDomainRequest;
   UpdateDomainRequest: UpdateDomainRequest;
   CreateCloudRequest: CreateCloudRequest;
@@ -4769,6 +4893,31 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: 2048,
       description: "The limit on the processes and threads of a container.",
     },
+    "entrypoint": {
+      type: "array",
+      default: [],
+      description: "The program that gets the command as its arguments; empty for the image's.",
+    },
+    "runAs": {
+      type: "string",
+      default: "",
+      description: "The user of a container's process, such as www-data or 1000:1000; empty for the image's.",
+    },
+    "workingDirectory": {
+      type: "string",
+      default: "",
+      description: "The directory in which a container's process starts; empty for the image's.",
+    },
+    "sharedMemoryBytes": {
+      type: "integer",
+      default: 0,
+      description: "The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB. In bytes.",
+    },
+    "ulimits": {
+      type: "array",
+      default: [],
+      description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
     "command": {
       type: "array",
       default: [],
@@ -4792,6 +4941,47 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       default: 10,
       description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "volumes": {
+      type: "array",
+      default: [],
+      description: "The volumes to mount. They make the cluster stateful.",
+    },
+    "stateful": {
+      type: "boolean",
+      default: false,
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new cluster of one instance is stateful by default if its pulled image has a VOLUME.",
+    },
+    "together": {
+      type: "string",
+      default: "",
+      description: "Affinity group: its instances share a worker.",
+    },
+    "healthCommand": {
+      type: "string",
+      default: "",
+      description: "A command that exits with 0 while an instance is healthy. If it is empty, a cluster without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
+    },
+    "healthCommandIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      default: 10,
+      description: "The time between its runs in a healthy instance.",
+    },
+    "healthCommandTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      default: 30,
+      description: "How long the health command may take.",
+    },
+    "healthCommandRetries": {
+      type: "integer",
+      minimum: 1,
+      maximum: 1000,
+      default: 3,
+      description: "How many failures in a row make an instance unhealthy.",
     },
     "minSize": {
       type: "integer",
@@ -4837,7 +5027,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       minimum: 0,
       maximum: 65535,
       default: 0,
-      description: "The port that the load balancers listen on. Only a cluster that serves a VPN route needs none.",
+      description: "The port that the load balancers listen on; 0 for no load balancer, as for a background worker or a job.",
     },
     "instancePort": {
       type: "integer",
@@ -4985,6 +5175,28 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 86400,
       default: 600,
       description: "How long the release command may take, including the download of its image.",
+    },
+    "job": {
+      type: "boolean",
+      default: false,
+      description: "Whether the cluster has no lasting instances, and runs only on request or on its schedule.",
+    },
+    "cron": {
+      type: "string",
+      default: "",
+      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. It makes the cluster a job.",
+    },
+    "runTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 604800,
+      default: 21600,
+      description: "How long a run may take, including the download of its image.",
+    },
+    "aliases": {
+      type: "array",
+      default: [],
+      description: "Further host names of the cluster in its network.",
     },
     "rollout.mode": {
       type: "string",
@@ -5150,6 +5362,26 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 4194304,
       description: "The limit on the processes and threads of a container.",
     },
+    "entrypoint": {
+      type: "array",
+      description: "The program that gets the command as its arguments; empty for the image's.",
+    },
+    "runAs": {
+      type: "string",
+      description: "The user of a container's process, such as www-data or 1000:1000; empty for the image's.",
+    },
+    "workingDirectory": {
+      type: "string",
+      description: "The directory in which a container's process starts; empty for the image's.",
+    },
+    "sharedMemoryBytes": {
+      type: "integer",
+      description: "The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB. In bytes.",
+    },
+    "ulimits": {
+      type: "array",
+      description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
     "command": {
       type: "array",
       description: "What a container runs; empty for its image's command.",
@@ -5170,6 +5402,37 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "shutdownSeconds": {
       type: "integer",
       description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "volumes": {
+      type: "array",
+      description: "The volumes to mount. They make the cluster stateful.",
+    },
+    "stateful": {
+      type: "boolean",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new cluster of one instance is stateful by default if its pulled image has a VOLUME.",
+    },
+    "together": {"type":"string","description":"Affinity group: its instances share a worker."},
+    "healthCommand": {
+      type: "string",
+      description: "A command that exits with 0 while an instance is healthy. If it is empty, a cluster without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
+    },
+    "healthCommandIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      description: "The time between its runs in a healthy instance.",
+    },
+    "healthCommandTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      description: "How long the health command may take.",
+    },
+    "healthCommandRetries": {
+      type: "integer",
+      minimum: 1,
+      maximum: 1000,
+      description: "How many failures in a row make an instance unhealthy.",
     },
     "minSize": {"type":"integer","minimum":1,"maximum":100,"description":"The fewest instances."},
     "maxSize": {
@@ -5202,7 +5465,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 0,
       maximum: 65535,
-      description: "The port that the load balancers listen on. Only a cluster that serves a VPN route needs none.",
+      description: "The port that the load balancers listen on; 0 for no load balancer, as for a background worker or a job.",
     },
     "instancePort": {
       type: "integer",
@@ -5326,6 +5589,21 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 86400,
       description: "How long the release command may take, including the download of its image.",
     },
+    "job": {
+      type: "boolean",
+      description: "Whether the cluster has no lasting instances, and runs only on request or on its schedule.",
+    },
+    "cron": {
+      type: "string",
+      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. It makes the cluster a job.",
+    },
+    "runTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 604800,
+      description: "How long a run may take, including the download of its image.",
+    },
+    "aliases": {"type":"array","description":"Further host names of the cluster in its network."},
     "rollout.mode": {
       type: "string",
       enum: ["lazy","rolling"],
@@ -7050,6 +7328,31 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: 2048,
       description: "The limit on the processes and threads of a container.",
     },
+    "entrypoint": {
+      type: "array",
+      default: [],
+      description: "The program that gets the command as its arguments; empty for the image's.",
+    },
+    "runAs": {
+      type: "string",
+      default: "",
+      description: "The user of a container's process, such as www-data or 1000:1000; empty for the image's.",
+    },
+    "workingDirectory": {
+      type: "string",
+      default: "",
+      description: "The directory in which a container's process starts; empty for the image's.",
+    },
+    "sharedMemoryBytes": {
+      type: "integer",
+      default: 0,
+      description: "The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB. In bytes.",
+    },
+    "ulimits": {
+      type: "array",
+      default: [],
+      description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
     "command": {
       type: "array",
       default: [],
@@ -7181,6 +7484,26 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       minimum: 1,
       maximum: 4194304,
       description: "The limit on the processes and threads of a container.",
+    },
+    "entrypoint": {
+      type: "array",
+      description: "The program that gets the command as its arguments; empty for the image's.",
+    },
+    "runAs": {
+      type: "string",
+      description: "The user of a container's process, such as www-data or 1000:1000; empty for the image's.",
+    },
+    "workingDirectory": {
+      type: "string",
+      description: "The directory in which a container's process starts; empty for the image's.",
+    },
+    "sharedMemoryBytes": {
+      type: "integer",
+      description: "The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB. In bytes.",
+    },
+    "ulimits": {
+      type: "array",
+      description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
     },
     "command": {
       type: "array",
@@ -7358,6 +7681,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   AttachVolumeRequest: {
     "instance": {"type":"string","required":true,"description":"Name or id of the instance."},
     "path": {"type":"string","description":"The mount point in a container."},
+    "readOnly": {"type":"boolean","description":"Whether the container can only read it."},
   },
   RecoverVolumeRequest: {
     "from": {
@@ -7569,6 +7893,26 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 4194304,
       description: "The limit on the processes and threads of a container.",
     },
+    "entrypoint": {
+      type: "array",
+      description: "The program that gets the command as its arguments; empty for the image's.",
+    },
+    "runAs": {
+      type: "string",
+      description: "The user of a container's process, such as www-data or 1000:1000; empty for the image's.",
+    },
+    "workingDirectory": {
+      type: "string",
+      description: "The directory in which a container's process starts; empty for the image's.",
+    },
+    "sharedMemoryBytes": {
+      type: "integer",
+      description: "The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB. In bytes.",
+    },
+    "ulimits": {
+      type: "array",
+      description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
     "command": {
       type: "array",
       description: "What a container runs; empty for its image's command.",
@@ -7589,6 +7933,37 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "shutdownSeconds": {
       type: "integer",
       description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "volumes": {
+      type: "array",
+      description: "The volumes to mount. They make the cluster stateful.",
+    },
+    "stateful": {
+      type: "boolean",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new cluster of one instance is stateful by default if its pulled image has a VOLUME.",
+    },
+    "together": {"type":"string","description":"Affinity group: its instances share a worker."},
+    "healthCommand": {
+      type: "string",
+      description: "A command that exits with 0 while an instance is healthy. If it is empty, a cluster without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
+    },
+    "healthCommandIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      description: "The time between its runs in a healthy instance.",
+    },
+    "healthCommandTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      description: "How long the health command may take.",
+    },
+    "healthCommandRetries": {
+      type: "integer",
+      minimum: 1,
+      maximum: 1000,
+      description: "How many failures in a row make an instance unhealthy.",
     },
     "minSize": {"type":"integer","minimum":1,"maximum":100,"description":"The fewest instances."},
     "maxSize": {
@@ -7621,7 +7996,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 0,
       maximum: 65535,
-      description: "The port that the load balancers listen on. Only a cluster that serves a VPN route needs none.",
+      description: "The port that the load balancers listen on; 0 for no load balancer, as for a background worker or a job.",
     },
     "instancePort": {
       type: "integer",
@@ -7745,6 +8120,21 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 86400,
       description: "How long the release command may take, including the download of its image.",
     },
+    "job": {
+      type: "boolean",
+      description: "Whether the cluster has no lasting instances, and runs only on request or on its schedule.",
+    },
+    "cron": {
+      type: "string",
+      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. It makes the cluster a job.",
+    },
+    "runTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 604800,
+      description: "How long a run may take, including the download of its image.",
+    },
+    "aliases": {"type":"array","description":"Further host names of the cluster in its network."},
     "rollout.mode": {
       type: "string",
       enum: ["lazy","rolling"],
@@ -7804,6 +8194,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "version": {
       type: "integer",
       description: "A kept version. Default: the last healthy one before the current version.",
+    },
+  },
+  StartRunRequest: {
+    "command": {
+      type: "array",
+      description: "The program and its arguments. Default: a job's own command.",
     },
   },
   AddDomainRequest: {

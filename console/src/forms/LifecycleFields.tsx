@@ -10,6 +10,13 @@ export function LifecycleFields() {
       {cloud === "" ? (
         <>
           <form.Text
+            name="healthCommand"
+            label="Health command"
+            optional
+            help
+            placeholder="pg_isready"
+          />
+          <form.Text
             name="releaseCommand"
             label="Release command"
             optional

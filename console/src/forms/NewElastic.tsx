@@ -2,11 +2,12 @@ import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { useItems } from "~/live/hooks";
 import { useList } from "~/live/useList";
+import { MountFields } from "~/pages/volumes/VolumeFields";
 import { FieldRow } from "~/ui/Field";
 import { More } from "~/ui/More";
 import { AccessFields } from "./AccessFields";
 import { BastionFields } from "./BastionFields";
-import { PERCENT, PORT, zeroAsEmpty } from "./codecs";
+import { COMMAND, PERCENT, PORT, zeroAsEmpty } from "./codecs";
 import { DnsNameFields, orderCertificate } from "./DnsNameFields";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor } from "./ImageAndFlavor";
@@ -15,11 +16,22 @@ import { PrivilegeFields } from "./PrivilegeFields";
 import { SecretFields } from "./SecretFields";
 import { SizeFields } from "./SizeFields";
 import { StartFields } from "./StartFields";
-import { useForm } from "./useForm";
+import { useEnclosingForm, useForm } from "./useForm";
 import { useOperation } from "./useOperation";
 
 /** Beyond the API's defaults, these suit a small website. */
 const SUGGESTED = { minSize: 2, maxSize: 6, port: 80 };
+
+const SHAPES = [
+  { value: "site", label: "Scaling service", hint: "Instances behind a load balancer." },
+  {
+    value: "stateful",
+    label: "Service with data",
+    hint: "One instance with volumes, updated in place.",
+  },
+  { value: "worker", label: "Background worker", hint: "Instances without a load balancer." },
+  { value: "job", label: "Job", hint: "A command that runs on request or on a schedule." },
+];
 
 /** Creates an elastic cluster on workers or in a cloud. */
 export default function NewElastic({ onClose }: { onClose(): void }) {
@@ -29,12 +41,14 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
   const form = useForm(
     "CreateClusterRequest",
     { ...SUGGESTED, image, flavor },
-    { certificate: false },
+    { certificate: false, shape: "site" },
   );
   const { cloud, dnsName, certificate } = form.values;
   const onWorkers = cloud === "";
+  const shape = onWorkers ? form.values.shape : "site";
+  const listens = shape === "site" || shape === "stateful";
   const action = useOperation(sender("POST", apiPath("/v1/clusters")), (operation) => {
-    if (certificate && dnsName.includes(".")) {
+    if (listens && certificate && dnsName.includes(".")) {
       void orderCertificate(operation, dnsName);
     }
   });
@@ -54,7 +68,7 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
       title="New elastic cluster"
       description={
         onWorkers
-          ? "Instances on your workers, behind a load balancer, that scale with load."
+          ? "An application on your workers, with health checks and safe updates."
           : "Servers behind the cloud's load balancer that scale with load."
       }
       submit="Create cluster"
@@ -73,19 +87,20 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
           onChange={moveTo}
         />
       )}
+      {onWorkers ? <form.Select name="shape" label="Workload" choices={SHAPES} /> : null}
       <ImageAndFlavor />
-      <SizeFields />
-      <FieldRow>
-        <form.Text name="port" label={onWorkers ? "Load balancer port" : "Port"} as={PORT} />
-        <form.Text
-          name="instancePort"
-          label="Instance port"
-          placeholder="the same"
-          as={zeroAsEmpty(PORT)}
-        />
-      </FieldRow>
-      <form.Text name="healthPath" label="Health check path" placeholder="/health" />
-      <DnsNameFields />
+      {shape === "site" || shape === "worker" ? <SizeFields /> : <MountFields vm={false} shared />}
+      {listens ? (
+        <ListenerFields onWorkers={onWorkers} />
+      ) : (
+        <form.Text name="command" label="Command" as={COMMAND} optional />
+      )}
+      {shape === "job" ? (
+        <form.Text name="cron" label="Schedule" optional help placeholder="30 2 * * *" />
+      ) : null}
+      {shape === "job" || shape === "stateful" ? (
+        <form.Fixed key={shape} name={shape} value={true} />
+      ) : null}
       <More label="More">
         <AccessFields cloud={cloud} />
         <BastionFields />
@@ -105,5 +120,24 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
         </FieldRow>
       </More>
     </FormDialog>
+  );
+}
+
+function ListenerFields({ onWorkers }: { onWorkers: boolean }) {
+  const form = useEnclosingForm<"CreateClusterRequest">();
+  return (
+    <>
+      <FieldRow>
+        <form.Text name="port" label={onWorkers ? "Load balancer port" : "Port"} as={PORT} />
+        <form.Text
+          name="instancePort"
+          label="Instance port"
+          placeholder="the same"
+          as={zeroAsEmpty(PORT)}
+        />
+      </FieldRow>
+      <form.Text name="healthPath" label="Health check path" placeholder="/health" />
+      <DnsNameFields />
+    </>
   );
 }

@@ -34,6 +34,15 @@ export function listOf(separator: string, pattern = /[\s,]+/): Codec<readonly st
   };
 }
 
+/** A command line. Plain words need no shell, which an image may lack. */
+export const COMMAND: Codec<readonly string[]> = {
+  parse: (text) =>
+    /^(?!\s*\w+=)[\w ./:=,@%+-]*$/.test(text)
+      ? listOf(" ", / /).parse(text)
+      : ["/bin/sh", "-c", text],
+  format: (words) => words.join(" "),
+};
+
 function numeric(
   parse: (text: string) => number | undefined,
   format: (value: number) => string,

@@ -6,6 +6,9 @@ export function useElasticForm(cluster: Cluster, overrides: Partial<Elastic> = {
   return useEditForm("UpdateClusterRequest", {
     ...cluster.elastic,
     ...overrides,
+    volumes:
+      cluster.elastic?.volumes.map(({ id, path, readOnly }) => ({ volume: id, path, readOnly })) ??
+      [],
     environment: {},
     userData: "",
   });

@@ -5,6 +5,7 @@ import { hostPort } from "~/ui/hostPort";
 import { State } from "~/ui/State";
 import { tableStyles as t } from "~/ui/Table";
 import { binary } from "~/util/bytes";
+import { exact } from "~/util/time";
 import { type ElasticCluster, namesOf } from "./elastic";
 
 /** Shows what an elastic cluster runs and how to reach it. */
@@ -53,6 +54,17 @@ export function ElasticAccess({ cluster }: { cluster: ElasticCluster }) {
           )}
         </Fact>
       )}
+      {elastic.nextRunAt ? (
+        <Fact name="Schedule">
+          <code>{elastic.cron}</code>, next {exact(elastic.nextRunAt)}
+        </Fact>
+      ) : null}
+      {elastic.volumes.map(({ id, name, path, readOnly }) => (
+        <Fact key={id} name="Volume">
+          {name} at <code>{path}</code>
+          {readOnly ? ", read-only" : ""}
+        </Fact>
+      ))}
       <Fact name="Image">{elastic.imageName}</Fact>
       {elastic.cpuMillis && elastic.memoryBytes ? (
         <Fact name="Size">

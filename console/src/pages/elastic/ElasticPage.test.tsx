@@ -55,6 +55,29 @@ test("an image is deployed from a registry, and rolled back", async ({ page, ent
   await expect(versions.getByRole("row", { name: /^3/ })).toContainText(/web.*rollback to 1/);
 });
 
+test("a command runs in a new container", async ({ page, enter }) => {
+  await enter(`${SHOP}?tab=runs`);
+  await page.getByRole("button", { name: "Run…" }).click();
+  await dialogOf(page).getByRole("textbox", { name: "Command" }).fill("php cron.php");
+  await dialogOf(page).getByRole("button", { name: "Run" }).click();
+  await expect(page.getByRole("table", { name: "Runs of shop" })).toContainText(
+    /shop-run-1.*php cron.php/,
+  );
+});
+
+test("a job is created without a port", async ({ page, enter }) => {
+  await enter("/elastic");
+  await page.getByRole("button", { name: /New .*cluster/ }).click();
+  await dialogOf(page).getByRole("textbox", { name: /^Name/ }).fill("nightly");
+  await dialogOf(page).getByRole("combobox", { name: "Workload" }).click();
+  await page.getByRole("option", { name: /^Job/ }).click();
+  await dialogOf(page)
+    .getByRole("textbox", { name: /^Schedule/ })
+    .fill("30 2 * * *");
+  await dialogOf(page).getByRole("button", { name: "Create cluster" }).click();
+  await expect(dialogOf(page)).toContainText("Wait for healthy instances");
+});
+
 test("rebalancing can be turned off", async ({ page, enter }) => {
   await enter(SHOP);
   await open(page, "Scaling…");

@@ -28,6 +28,7 @@ import { ElasticCharts } from "./ElasticCharts";
 import { ElasticInstances } from "./ElasticInstances";
 import { ElasticMenu } from "./ElasticMenu";
 import { RolloutList, RolloutProgress } from "./Rollouts";
+import { RunList } from "./Runs";
 import { ScalingDecisions } from "./ScalingDecisions";
 import { VersionList } from "./Versions";
 
@@ -35,6 +36,7 @@ const TABS = [
   { value: "", label: "Overview", Content: Overview },
   { value: "domains", label: "Domains", Content: Domains },
   { value: "logs", label: "Logs", Content: ClusterLog },
+  { value: "runs", label: "Runs", Content: RunList },
   { value: "versions", label: "Versions", Content: VersionList },
   { value: "rollouts", label: "Roll-outs", Content: RolloutList },
 ] as const;
@@ -70,14 +72,17 @@ function Details({ cluster }: { cluster: ElasticCluster }) {
       text={
         <span className={styles["summary"]}>
           <State state={status.state} pill />
-          {elastic.healthy} healthy, {elastic.size} desired · {placeOf(elastic)}
+          {elastic.job ? "Job" : `${elastic.healthy} healthy, ${elastic.size} desired`} ·{" "}
+          {placeOf(elastic)}
         </span>
       }
       actions={
         <>
           <Button
             icon={<Scaling size={15} />}
-            reason={reason}
+            reason={
+              elastic.job || elastic.stateful ? "Jobs and stateful clusters do not scale." : reason
+            }
             onClick={() => show("size-elastic", id)}
           >
             Scale
@@ -118,6 +123,14 @@ function Domains({ cluster }: { cluster: ElasticCluster }) {
 }
 
 function Overview({ cluster }: { cluster: ElasticCluster }) {
+  if (cluster.elastic.job) {
+    return (
+      <>
+        <RunList cluster={cluster} />
+        <ElasticAccess cluster={cluster} />
+      </>
+    );
+  }
   return (
     <>
       <ElasticCharts cluster={cluster} />

@@ -27,8 +27,11 @@ export function placeOf({ cloudName }: Elastic): string {
   return cloudName === "" ? "On your workers" : `In ${cloudName}`;
 }
 
-export function whyNoDomains({ vpnRoute }: Elastic): string | undefined {
-  return vpnRoute === "" ? undefined : "VPN clusters have no domains.";
+export function whyNoDomains({ vpnRoute, port }: Elastic): string | undefined {
+  if (vpnRoute !== "") {
+    return "VPN clusters have no domains.";
+  }
+  return port === 0 ? "A cluster without a port has no domains." : undefined;
 }
 
 /** Whether instances of an earlier version are still in service. */

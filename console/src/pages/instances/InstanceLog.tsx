@@ -14,6 +14,7 @@ import { listen } from "./logText";
 export default function InstanceLog(props: {
   item: Pick<Instance, "id" | "name"> & Partial<Instance>;
   failed?: boolean;
+  ended?: boolean;
   onClose(): void;
 }) {
   const { id, name, guest } = props.item;
@@ -40,7 +41,7 @@ export default function InstanceLog(props: {
           <LogLines lines={text === "" ? [] : [text]} />
           {text === "" && end === undefined ? <p>The log is empty.</p> : null}
           {end === undefined || end === "" ? null : <Notice tone="warn">{end}</Notice>}
-          {props.failed ? null : (
+          {props.failed || props.ended ? null : (
             <Link
               to={`${INSTANCES_PAGE}/${id}?console=${guest?.vm ? "serial" : "shell"}`}
               className="underlined"

@@ -20,13 +20,13 @@ export function useWorkers(pool: string): Choice<string>[] {
 }
 
 /** Chooses the detached volumes that a new instance gets. */
-export function MountFields(props: { vm: boolean }) {
+export function MountFields(props: { vm: boolean; shared?: boolean }) {
   const form = useEnclosingForm<"CreateInstanceRequest">();
   const [mounts, onChange] = useState<{ volume: string; path: string }[]>([]);
   const free = useItems("volumes").items.filter(
     ({ id, instance, status }) =>
       mounts.some(({ volume }) => volume === id) ||
-      (instance === "" && status.state !== "Deleting"),
+      ((instance === "" || props.shared) && status.state !== "Deleting"),
   );
   const rows = free.map(({ id, name, bytes }) => {
     const mount = mounts.find(({ volume }) => volume === id);
