@@ -10,6 +10,7 @@ import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ public final class ManifestApplier {
     private final OutputPrinter output;
     private final ExternalValues external;
     private final Map<List<String>, ResourceManifest> manifests = new LinkedHashMap<>();
+    private final Map<String, ComposeProject.StartOrder> startOrders = new HashMap<>();
     private final List<PlannedChange> changes;
 
     /** Checks all manifests and compares them with the cluster. */
@@ -56,7 +58,7 @@ public final class ManifestApplier {
         this.external = new ExternalValues(options.environment());
         ManifestErrors errors = new ManifestErrors();
 
-        for (ManifestReader.YamlDocument document : files.documents()) {
+        for (ManifestReader.YamlDocument document : translated(files, options, errors)) {
             new ManifestBinder(document, errors, options.sizes())
                     .bind(inventory::schema)
                     .ifPresent(manifest -> add(manifests, manifest, errors));
@@ -65,6 +67,26 @@ public final class ManifestApplier {
         this.changes = new ApplyPlanner(inventory, external, errors)
                 .plan(List.copyOf(manifests.values()), options.prune(), options.resend());
         errors.requireNone(output);
+    }
+
+    /** Returns the documents, with each Compose file replaced by the manifests that it stands for. */
+    private List<ManifestReader.YamlDocument> translated(
+            ManifestReader files, ApplyOptions options, ManifestErrors errors) {
+        List<ManifestReader.YamlDocument> documents = new ArrayList<>();
+        for (ManifestReader.YamlDocument document : files.documents()) {
+            if (!ComposeProject.isIn(document)) {
+                documents.add(document);
+            } else if (options.prune()) {
+                errors.add(
+                        "--prune",
+                        "With a Compose file, it would delete the clusters and volumes of all other projects.");
+            } else {
+                var project = new ComposeProject(document, options.environment(), inventory, errors);
+                documents.addAll(project.translate());
+                startOrders.putAll(project.startOrders());
+            }
+        }
+        return documents;
     }
 
     private static void add(Map<List<String>, ResourceManifest> all, ResourceManifest manifest, ManifestErrors errors) {
@@ -122,23 +144,29 @@ public final class ManifestApplier {
         ApiClient confirmed = inventory.client().confirmingWith(_ -> {});
         var waiter = new ApplyWaiter(inventory.client(), line -> output.note(external.redacted(line)), clock, timeout);
         var workloads = new WorkloadRollouts(inventory, waiter, ApplyReport.count(changes, "delete") > 0);
+        // A job needs the services before it, and those after it need its result.
+        boolean waits = wait || startOrders.values().stream().anyMatch(ComposeProject.StartOrder::runs);
         List<ApplyExecutor.Outcome> done = new ArrayList<>();
         try {
             for (PlannedChange planned : changes) {
                 // Nothing is deleted after a failed deploy, and no wait uses up the time to confirm a firewall change.
                 boolean afterWorkloads =
                         planned.action() instanceof PlannedChange.Delete || planned.kind() == DeclaredKind.FIREWALL;
+                var order = startOrders.getOrDefault(planned.title(), ComposeProject.StartOrder.NONE);
                 if (afterWorkloads) {
                     workloads.verify();
                 } else if (planned.kind() == DeclaredKind.CLUSTER) {
-                    workloads.startInstances();
+                    workloads.verify(order.after());
                 }
                 ApiClient client = planned.destroys().isEmpty() ? asking : confirmed;
                 done.add(execute(
                         afterWorkloads ? planned : afterPulls(planned, done),
                         new ApplyExecutor(inventory, client, output, waiter, sshLogin)));
-                if (wait && !afterWorkloads) {
+                if (waits && !afterWorkloads) {
                     workloads.add(done.getLast());
+                }
+                if (order.runs()) {
+                    workloads.run(planned);
                 }
             }
             workloads.verify();

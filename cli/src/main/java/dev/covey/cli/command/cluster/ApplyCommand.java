@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "apply",
         description = {
-            "Creates and updates resources from YAML files.",
+            "Creates and updates resources from YAML files and Compose files.",
             "Each document has a kind, a name and the fields of the API's create and update requests."
                     + " Fields that a document leaves out keep their values.",
             "It pulls images, rolls out changes, and fails unless the instances and clusters then run.",

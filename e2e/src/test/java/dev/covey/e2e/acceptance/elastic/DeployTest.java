@@ -9,6 +9,7 @@ import dev.covey.e2e.acceptance.VpnTestCluster;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,38 @@ final class DeployTest {
     private static final String SERVE = "trap exit TERM; echo %s $WORD >/www/index.html; httpd -f -p 80 -h /www & wait";
     private static final String CRASH = "echo no such table; exit 3";
 
+    private static final String WITH_DATA = "COPY --chown=33:33 start /www/files/theme\nVOLUME /www/db";
+
+    private static final String COMPOSE = """
+            name: app
+            services:
+              web:
+                image: localhost:5000/shop
+                ports: ["8001:80"]
+                volumes: ["files:/www/files"]
+                x-covey: {login: registry, healthPath: /, rollout: {minReady: 1}}
+              queue:
+                image: localhost:5000/web:1
+                user: "33"
+                working_dir: /www
+                shm_size: 1m
+                ulimits: {nofile: 512, nproc: 4096}
+                entrypoint: [sh, -c]
+                command:
+                  - while sleep 1; do echo "$$(busybox id -u) in $$PWD, $$(ulimit -n) files:"
+                    $$(busybox wget -qO- web/files/new); done
+                healthcheck: {test: busybox grep -q size=1024k /proc/mounts}
+                depends_on: {web: {condition: service_healthy}}
+                x-covey: {login: registry}
+              report:
+                image: localhost:5000/web:1
+                command: sh -c 'echo $WORD $$(cat /files/new); echo >/files/new; exit 7'
+                volumes: ["files:/files:ro"]
+                x-covey: {login: registry, cron: "30 2 * * *"}
+            volumes:
+              files: {x-covey: {bytes: 300MiB}}
+            """;
+
     record Hosts(TestMachines machines, LabHost master, LabHost worker) {}
 
     @RegisterExtension
@@ -37,12 +70,8 @@ final class DeployTest {
 
     private static Hosts hosts(TestMachines machines) {
         TestMachines.needPodman();
-        return new Hosts(machines, machines.host("master", 1), machines.host("one", 2));
-    }
-
-    @Test
-    @Order(1)
-    void aFirstVersionThatCrashesFailsWithItsLog() {
+        LabHost master = machines.host("master", 1);
+        LabHost worker = machines.host("one", 2);
         PodmanSetup.prepare(worker);
         RunningProcess first = machines.start(master, "first", "create lab --no-worker");
         PodmanSetup.image(worker, "/root/web.tar");
@@ -51,6 +80,12 @@ final class DeployTest {
         TestMachines.ready(
                 worker, machines.start(worker, "join", "join " + machines.value(master, "join-info --role worker")));
         machines.covey(master, "secret create registry --user ci --from-file - <<<its-secret");
+        return new Hosts(machines, master, worker);
+    }
+
+    @Test
+    @Order(1)
+    void aFirstVersionThatCrashesFailsWithItsLog() {
         push(CRASH);
         assertThat(covey("cluster create shop --port 8000 --instance-port 81 --login registry --image " + SHOP))
                 .contains("| no such table", "crashed 3 times", "exit code 3")
@@ -143,17 +178,93 @@ final class DeployTest {
                 .containsExactly("app");
     }
 
-    /** Pushes the common base with one more layer, which holds this script. */
+    @Test
+    @Order(9)
+    void aComposeFileDeploysASiteWithDataAQueueWorkerAndAJob() {
+        push(SERVE.formatted("one"), WITH_DATA);
+        write(COMPOSE);
+        master.run("echo WORD=nightly >/root/.env");
+        assertThat(covey("apply -f /root/shop.yaml")).endsWith("exit 0\n");
+        assertThat(site("files/theme")).as("the volume has the image's files").isEqualTo(SERVE.formatted("one"));
+        assertThat(
+                        covey(
+                                "instance exec app-web-1 -- sh -c 'busybox stat -c %u /www/files/theme; echo upload >/www/files/new; echo row >/www/db/new'"))
+                .startsWith("33\n");
+        VpnTestCluster.until(
+                "the worker reaches the site by its name",
+                () -> machines.covey(master, "cluster logs app-queue").contains("33 in /www, 512 files: upload"));
+
+        assertThat(covey("cluster run app-report"))
+                .contains("nightly upload", "Read-only")
+                .endsWith("exit 7\n");
+        assertThat(covey("cluster runs app-report")).containsPattern("app-report-run-.*exit code 7");
+        assertThat(covey("cluster logs app-report")).contains("nightly upload");
+        assertThat(covey("events")).contains("Job 'app-report' has a failed run");
+    }
+
+    @Test
+    @Order(10)
+    void theSiteKeepsItsFilesAndItsRequestsThroughAGoodAndABadVersion() {
+        String request =
+                "curl -s -m 100 -o /dev/null -w \"%{http_code} %{time_total}\\n\" " + worker.address() + ":8001";
+        master.start("visitor", "sh -c 'while sleep 0.1; do %s; done >/root/visits'".formatted(request));
+        push(SERVE.formatted("two"), WITH_DATA);
+        assertThat(covey("apply -f /root/shop.yaml")).endsWith("exit 0\n");
+        System.out.println("The longest request: " + master.run("sort -k2 -n /root/visits | tail -n 1"));
+        push(CRASH, WITH_DATA);
+        assertThat(covey("apply -f /root/shop.yaml"))
+                .contains("| no such table", "rolled back")
+                .endsWith("exit 1\n");
+
+        assertThat(Stream.of("", "files/new", "db/new").map(this::site)).containsExactly("two", "upload", "row");
+        assertThat(master.run("cut -c1-3 /root/visits").lines())
+                .hasSizeGreaterThan(10)
+                .containsOnly("200");
+    }
+
+    @Test
+    @Order(11)
+    void aNewVolumeTakesOverTheDataOfTheImagesVolume() {
+        machines.covey(master, "volume create db --size 300M");
+        assertThat(covey("cluster rollout app-web --volume app-files:/www/files --volume db:/www/db"))
+                .endsWith("exit 0\n");
+        assertThat(site("db/new")).isEqualTo("row");
+        assertThat(covey("cluster update app-web --volume '' --together '' --no-stateful"))
+                .contains("own disk")
+                .doesNotEndWith("exit 0\n");
+    }
+
+    @Test
+    @Order(12)
+    void deletingTheClusterKeepsOnlyCoveysVolumes() {
+        assertThat(covey("cluster delete app-web --yes")).endsWith("exit 0\n");
+        VpnTestCluster.until(
+                "the engine's volume is deleted",
+                () -> worker.run("podman volume ls -q").isBlank());
+        assertThat(covey("cluster run app-report -- cat /files/new")).isEqualTo("upload\nexit 0\n");
+    }
+
+    private String site(String path) {
+        return master.run(BOUND, "curl -sS -m 100 %s:8001/%s".formatted(worker.address(), path))
+                .strip();
+    }
+
     private void push(String script) {
+        push(script, "");
+    }
+
+    /** Pushes the common base with one more layer, which holds this script, and with further instructions. */
+    private void push(String script, String instructions) {
         worker.run(BOUND, """
                 set -e
                 mkdir -p /root/build && cd /root/build
                 echo '%1$s' >start
                 printf 'FROM localhost:5000/web:1\\nCOPY start /\\nCMD ["/bin/sh", "/start"]\\n' >Containerfile
+                echo '%3$s' >>Containerfile
                 podman build -q --layers=false --creds ci:its-secret -t %2$s .
                 podman push -q --creds ci:its-secret %2$s
                 podman rmi %2$s localhost:5000/web:1
-                """.formatted(script, SHOP));
+                """.formatted(script, SHOP, instructions));
     }
 
     private String apply(String image, String word) {

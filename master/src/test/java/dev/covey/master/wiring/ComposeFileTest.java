@@ -1,0 +1,119 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs {@code covey apply --plan} with Compose files against the API of an in-memory cluster. */
+@Timeout(120)
+final class ComposeFileTest {
+    @Test
+    void thePlanShowsWhatEachPartBecomes(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve(".env"), "TAG=6\nPASSWORD='hush-hush'\n");
+        Files.writeString(directory.resolve("php.ini"), "a=1\nb=2\n");
+        String plan = plan(directory, """
+                name: blog
+                x-app: &app
+                  image: wordpress:${TAG:-5}
+                  user: root
+                  env_file: .env
+                  volumes: ["files:/var/www/html/", "./php.ini:/etc/php.ini:ro"]
+                services:
+                  web:
+                    <<: *app
+                    user: www-data
+                    ports: ["127.0.0.1:8080:81"]
+                    depends_on: {my_db: {condition: service_healthy}}
+                    x-covey: {domains: [blog.example.org]}
+                  cron: {<<: *app, entrypoint: php -f 'a b.php', x-covey: {cron: "30 2 * * *"}}
+                  my_db:
+                    image: mariadb
+                    shm_size: 128mb
+                    ulimits: {nofile: {soft: 1024, hard: 2048}}
+                    healthcheck: {test: [CMD, healthcheck.sh, --connect], interval: 1m30s}
+                  debug: {image: busybox, profiles: [tools], privileged: true}
+                volumes:
+                  files:
+                """).succeeded();
+
+        assertThat(plan)
+                .containsSubsequence(
+                        "secret 'blog-php.ini'",
+                        "network 'blog'",
+                        "volume 'blog-files'",
+                        "cluster 'blog-my_db'",
+                        "docker.io/mariadb:latest",
+                        "134217728",
+                        "nofile=1024:2048",
+                        "healthcheck.sh --connect",
+                        "90",
+                        "cluster 'blog-web'",
+                        "www-data",
+                        "81",
+                        "together",
+                        "cluster 'blog-cron'",
+                        "\"a b.php\"",
+                        "domain 'blog.example.org'")
+                .contains("docker.io/wordpress:6", "PASSWORD")
+                .doesNotContain("hush-hush", "debug", "8080");
+    }
+
+    @Test
+    void whatCannotBeHonouredIsRefusedByNameAndLine(@TempDir Path directory) throws IOException {
+        List<String> lines = List.of(
+                "privileged: true",
+                "devices: [/dev/dri]",
+                "network_mode: host",
+                "volumes: ['/etc/passwd:/x']",
+                "ports: ['127.0.0.1:80:80']",
+                "cap_add: [SYS_ADMIN]",
+                "depends_on: [web]",
+                "user: $NOBODY_SET_THIS",
+                "env_file: missing",
+                "shm_size: much",
+                "ulimits: {rtprio: 99}",
+                "command: echo 'a");
+        var ended = plan(
+                directory,
+                "services:\n  web:\n    image: nginx\n"
+                        + String.join("\n", lines).indent(4));
+
+        assertThat(ended.exit()).isEqualTo(2);
+        for (int i = 0; i < lines.size(); i++) {
+            assertThat(ended.err())
+                    .contains("compose.yaml:%d: 'services.web.%s'"
+                            .formatted(i + 4, lines.get(i).split(":", 2)[0]));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {a: {image: a, networks: [x]}, b: {image: b}} | keeps it apart
+            {a: {image: a, volumes: ["./:/app"]}}         | host path
+            {a: {image: a, x-covey: {maxSise: 2}}}        | Did you mean 'maxSize'
+            {a: {image: a, x-covey: &x {labels: *x}}}     | too many values
+            {a: {build: .}}                               | needs an image
+            [a]                                           | must be a mapping
+            """)
+    void otherMistakesAreExplained(String services, String message, @TempDir Path directory) throws IOException {
+        assertThat(plan(directory, "services: " + services).err()).contains(message);
+    }
+
+    private static ApplyCommandTest.Ended plan(Path directory, String yaml) throws IOException {
+        try (var cluster = new ApplyCommandTest.LocalCluster(directory)) {
+            return cluster.covey(
+                    "apply",
+                    "--plan",
+                    "-f",
+                    Files.writeString(directory.resolve("compose.yaml"), yaml).toString());
+        }
+    }
+}
