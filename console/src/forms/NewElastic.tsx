@@ -91,7 +91,7 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
       <ImageAndFlavor />
       {shape === "site" || shape === "worker" ? <SizeFields /> : <MountFields vm={false} shared />}
       {listens ? (
-        <ListenerFields onWorkers={onWorkers} />
+        <ListenerFields onWorkers={onWorkers} optional={shape === "stateful"} />
       ) : (
         <form.Text name="command" label="Command" as={COMMAND} optional />
       )}
@@ -123,12 +123,17 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
   );
 }
 
-function ListenerFields({ onWorkers }: { onWorkers: boolean }) {
+function ListenerFields({ onWorkers, optional }: { onWorkers: boolean; optional: boolean }) {
   const form = useEnclosingForm<"CreateClusterRequest">();
   return (
     <>
       <FieldRow>
-        <form.Text name="port" label={onWorkers ? "Load balancer port" : "Port"} as={PORT} />
+        <form.Text
+          name="port"
+          label={onWorkers ? "Load balancer port" : "Port"}
+          as={optional ? zeroAsEmpty(PORT) : PORT}
+          placeholder={optional ? "none, as for a database" : ""}
+        />
         <form.Text
           name="instancePort"
           label="Instance port"

@@ -14,8 +14,10 @@ export function ScheduleRepository(props: {
 }) {
   const { name, schedule } = props.repository;
   const form = useForm("ScheduleRepositoryRequest", schedule);
-  const standalone = useItems("instances").items.filter(({ cluster }) => cluster === "");
-  const names = new Set([...standalone.map((each) => each.name), ...schedule.instances]);
+  const lasting = useItems("instances").items.filter(
+    (each) => each.cluster === "" || each.class === "keep",
+  );
+  const names = new Set([...lasting.map((each) => each.name), ...schedule.instances]);
   const action = useAction(
     sender("PATCH", apiPath("backup-repositories/{repository}", name)),
     () => {

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Translates what one service of a Compose file mounts. Directories become volumes, and files become secrets. */
 final class ComposeMounts {
@@ -41,8 +41,8 @@ final class ComposeMounts {
         return secrets;
     }
 
-    boolean sharesVolumeWith(ComposeMounts other) {
-        return !service.equals(other.service) && !Collections.disjoint(volumeNames, other.volumeNames);
+    Stream<String> volumesSharedWith(ComposeMounts other) {
+        return volumeNames.stream().filter(name -> !service.equals(other.service) && other.volumeNames.contains(name));
     }
 
     private void addMount(ComposeValue mount) {
@@ -72,7 +72,7 @@ final class ComposeMounts {
         if (bind) {
             file(source, at)
                     .ifPresent(relative ->
-                            secrets.put(path, declareSecret(relative, ExternalValues.FROM_FILE, relative, at)));
+                            secrets.put(path, declareSecret(relative, Map.of(ExternalValues.FROM_FILE, relative), at)));
             return;
         }
         String volume = source.isEmpty() ? anonymousVolume(path, at) : namedVolume(source, at);
@@ -118,23 +118,19 @@ final class ComposeMounts {
         if (definition.get("external").isTrue()) {
             secrets.put(path, definition.get("name").textOr(local));
         } else if (definition.get("environment").isSet()) {
-            secrets.put(
-                    path,
-                    declareSecret(
-                            section + ":" + local,
-                            ExternalValues.FROM_ENV,
-                            definition.get("environment").text(),
-                            definition));
+            ComposeValue variable = definition.get("environment");
+            String value = variable.source().variables().get(variable.text()).orElse("");
+            variable.require(!value.isEmpty(), "names a variable without a value.");
+            secrets.put(path, declareSecret(section + ":" + local, project.hidden(value), definition));
         } else {
             file(definition.get("file").text(), definition.get("file"))
-                    .ifPresent(relative ->
-                            secrets.put(path, declareSecret(relative, ExternalValues.FROM_FILE, relative, definition)));
+                    .ifPresent(relative -> secrets.put(
+                            path, declareSecret(relative, Map.of(ExternalValues.FROM_FILE, relative), definition)));
         }
     }
 
-    private String declareSecret(String local, String from, String origin, ComposeValue at) {
-        project.declare(
-                "secret", project.qualified(local), Map.of(Api.CreateSecretRequest.VALUE, Map.of(from, origin)), at);
+    private String declareSecret(String local, Map<String, String> source, ComposeValue at) {
+        project.declare("secret", project.qualified(local), Map.of(Api.CreateSecretRequest.VALUE, source), at);
         return project.qualified(local);
     }
 

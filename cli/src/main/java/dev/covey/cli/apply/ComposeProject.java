@@ -35,6 +35,7 @@ final class ComposeProject {
     }
 
     private final Path file;
+    private final ExternalValues external;
     private final ComposeValue root;
     private final ClusterInventory inventory;
     private final String name;
@@ -54,10 +55,12 @@ final class ComposeProject {
     ComposeProject(
             ManifestReader.YamlDocument document,
             Map<String, String> environment,
+            ExternalValues external,
             ClusterInventory inventory,
             ManifestErrors errors) {
         this.file = document.file();
         this.inventory = inventory;
+        this.external = external;
         ComposeVariables variables = new ComposeVariables(environment);
         if (Files.exists(file.resolveSibling(".env"))) {
             variables.load(file.resolveSibling(".env"));
@@ -89,7 +92,9 @@ final class ComposeProject {
         declare("network", name, Map.of(), root);
         services.keySet().forEach(this::visit);
         for (ComposeService service : translated.values()) {
-            service.declare(translated.values().stream().anyMatch(service::sharesVolumeWith));
+            service.declare(translated.values().stream()
+                    .flatMap(service::volumesSharedWith)
+                    .toList());
         }
         return List.copyOf(manifests.values());
     }
@@ -177,6 +182,22 @@ final class ComposeProject {
     /** Returns the absolute form of a path in the file. */
     Path path(String relative) {
         return file.toAbsolutePath().resolveSibling(relative).normalize();
+    }
+
+    /** Returns a text for a manifest, hidden if a variable has gone into it. */
+    Object guarded(String text) {
+        return root.source().variables().occurIn(text) ? hidden(text) : text;
+    }
+
+    Map<String, String> hidden(String text) {
+        return external.hide(text);
+    }
+
+    boolean isStateful(String cluster) {
+        return inventory
+                .find(DeclaredKind.CLUSTER, cluster)
+                .filter(view -> Api.Cluster.of(view).elastic().stateful())
+                .isPresent();
     }
 
     boolean exists(String kind, String resource) {

@@ -50,6 +50,7 @@ final class ComposeService {
             Map.entry(CreateClusterRequest.RELEASE_COMMAND, ""),
             Map.entry(CreateClusterRequest.HEALTH_PATH, ""),
             Map.entry(CreateClusterRequest.CRON, ""),
+            Map.entry(CreateClusterRequest.JOB, false),
             Map.entry(CreateClusterRequest.SHARED_MEMORY_BYTES, 0),
             Map.entry(CreateClusterRequest.PORT, 0));
 
@@ -58,6 +59,7 @@ final class ComposeService {
     private final ComposeValue definition;
     private final ComposeValue extension;
     private final ComposeMounts mounts;
+    private final boolean job;
     private final Map<String, Object> fields = new LinkedHashMap<>();
     private final Set<String> aliases = new LinkedHashSet<>();
 
@@ -70,9 +72,10 @@ final class ComposeService {
         this.mounts = new ComposeMounts(project, name, definition);
         aliases.add(name);
         definition.require(definition.get("image").isSet(), "needs an image, because Covey builds none.");
-        if (completes) {
-            fields.put(CreateClusterRequest.JOB, true);
-        }
+        this.job = completes
+                || extension.get(CreateClusterRequest.JOB).isTrue()
+                || extension.get(CreateClusterRequest.CRON).isSet();
+        fields.put(CreateClusterRequest.JOB, job);
         definition.entries().forEach((key, value) -> {
             if (value.isSet() && !key.startsWith("x-")) {
                 read(key, value);
@@ -82,12 +85,19 @@ final class ComposeService {
         readPorts(definition.get("ports"));
     }
 
-    boolean sharesVolumeWith(ComposeService other) {
-        return mounts.sharesVolumeWith(other.mounts);
+    Stream<String> volumesSharedWith(ComposeService other) {
+        return mounts.volumesSharedWith(other.mounts);
     }
 
     /** Adds its manifests to the project. The services that share volumes must be on one worker. */
-    void declare(boolean sharesVolumes) {
+    void declare(List<String> sharedVolumes) {
+        // The other service could fill it first, and so hide what this one has in a VOLUME of its image.
+        definition
+                .get("volumes")
+                .require(
+                        !project.isStateful(cluster)
+                                || sharedVolumes.stream().allMatch(volume -> project.exists("volume", volume)),
+                        "has a new volume that is shared. Apply the file with that volume in this service alone first.");
         fields.put(CreateClusterRequest.BACKEND_NETWORK, project.name());
         fields.put(
                 CreateClusterRequest.ALIASES,
@@ -96,7 +106,7 @@ final class ComposeService {
                         .distinct()
                         .toList());
         fields.put(CreateClusterRequest.VOLUMES, mounts.volumes());
-        if (sharesVolumes) {
+        if (!sharedVolumes.isEmpty()) {
             fields.put(CreateClusterRequest.TOGETHER, project.name());
         }
         Stream.of("kind", "name", CreateClusterRequest.VOLUMES, CreateClusterRequest.ENVIRONMENT)
@@ -124,11 +134,11 @@ final class ComposeService {
     private void read(String key, ComposeValue value) {
         switch (key) {
             case "image" -> set(CreateClusterRequest.IMAGE, value, ComposeService::reference);
-            case "command" -> set(CreateClusterRequest.COMMAND, value, ComposeValue::words);
+            case "command" -> set(CreateClusterRequest.COMMAND, value, this::words);
             case "entrypoint" -> {
                 value.require(
                         !value.words().isEmpty(), "cannot be empty. Name the program here instead of in 'command'.");
-                set(CreateClusterRequest.ENTRYPOINT, value, ComposeValue::words);
+                set(CreateClusterRequest.ENTRYPOINT, value, this::words);
             }
             case "user" -> fields.put(CreateClusterRequest.RUN_AS, value);
             case "working_dir" -> fields.put(CreateClusterRequest.WORKING_DIRECTORY, value);
@@ -171,7 +181,7 @@ final class ComposeService {
                     "build" -> {}
             case "restart" ->
                 value.require(
-                        isJob() || value.text().matches("always|unless-stopped|on-failure.*"),
+                        job || value.text().matches("always|unless-stopped|on-failure.*"),
                         "can be turned off only for a job; see x-covey in docs/compose.md.");
             case "links" ->
                 value.require(
@@ -191,10 +201,8 @@ final class ComposeService {
         }
     }
 
-    private boolean isJob() {
-        return fields.containsKey(CreateClusterRequest.JOB)
-                || extension.get(CreateClusterRequest.JOB).isTrue()
-                || extension.get(CreateClusterRequest.CRON).isSet();
+    private List<Object> words(ComposeValue command) {
+        return command.words().stream().map(project::guarded).toList();
     }
 
     private void set(String field, ComposeValue value, Function<ComposeValue, Object> conversion) {
@@ -237,7 +245,7 @@ final class ComposeService {
 
     private void readHealthCheck(ComposeValue check) {
         check.allowing("test", "interval", "timeout", "retries", "start_period", "start_interval", "disable");
-        set(CreateClusterRequest.HEALTH_COMMAND, check.get("test"), ComposeService::healthCommand);
+        set(CreateClusterRequest.HEALTH_COMMAND, check.get("test"), test -> project.guarded(healthCommand(test)));
         set(CreateClusterRequest.HEALTH_COMMAND_INTERVAL_SECONDS, check.get("interval"), ComposeValue::seconds);
         set(CreateClusterRequest.HEALTH_COMMAND_TIMEOUT_SECONDS, check.get("timeout"), ComposeValue::seconds);
         set(CreateClusterRequest.HEALTH_COMMAND_RETRIES, check.get("retries"), ComposeValue::text);

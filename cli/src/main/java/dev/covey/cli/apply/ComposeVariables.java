@@ -5,10 +5,12 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.TextFile;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,6 +28,7 @@ final class ComposeVariables {
     private static final int MAX_DEPTH = 16;
 
     private final Map<String, String> values;
+    private final Set<String> used = new HashSet<>();
 
     ComposeVariables(Map<String, String> values) {
         this.values = new HashMap<>(values);
@@ -38,6 +41,11 @@ final class ComposeVariables {
 
     Optional<String> get(String name) {
         return Optional.ofNullable(values.get(name));
+    }
+
+    /** Returns whether a text contains the value of a variable that has been replaced. It may be a password. */
+    boolean occurIn(String text) {
+        return used.stream().anyMatch(text::contains);
     }
 
     /** Returns the variables of a file, whose values may refer to earlier ones. */
@@ -128,6 +136,8 @@ final class ComposeVariables {
             throw malformed();
         }
         Optional<String> value = get(parts.group(1)).filter(text -> !text.isEmpty() || !":".equals(parts.group(2)));
+        value.filter(text -> text.length() >= ExternalValues.MIN_REDACTED_LENGTH)
+                .ifPresent(used::add);
         return switch (Objects.requireNonNullElse(parts.group(3), "?")) {
             case "-" -> value.orElseGet(() -> expand(parts.group(4), depth + 1));
             case "+" -> value.isPresent() ? expand(parts.group(4), depth + 1) : "";

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,14 +35,21 @@ final class ExternalValues {
     private static final int MAX_BYTES = 256 * 1024;
 
     /** Replacing shorter values would garble messages and hide nothing. */
-    private static final int MIN_REDACTED_LENGTH = 4;
+    static final int MIN_REDACTED_LENGTH = 4;
 
     private final Map<String, String> environment;
     private final Set<String> read =
             new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     ExternalValues(Map<String, String> environment) {
-        this.environment = environment;
+        this.environment = new HashMap<>(environment);
+    }
+
+    /** Returns how a generated manifest refers to a text that must stay out of plans and messages. */
+    Map<String, String> hide(String text) {
+        String name = "=" + environment.size(); // no real variable has such a name
+        environment.put(name, text);
+        return Map.of(FROM_ENV, name);
     }
 
     static boolean occurIn(JsonNode value) {

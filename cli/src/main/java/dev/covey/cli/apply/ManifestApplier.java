@@ -81,7 +81,7 @@ public final class ManifestApplier {
                         "--prune",
                         "With a Compose file, it would delete the clusters and volumes of all other projects.");
             } else {
-                var project = new ComposeProject(document, options.environment(), inventory, errors);
+                var project = new ComposeProject(document, options.environment(), external, inventory, errors);
                 documents.addAll(project.translate());
                 startOrders.putAll(project.startOrders());
             }

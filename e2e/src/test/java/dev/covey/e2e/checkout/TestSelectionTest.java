@@ -78,6 +78,7 @@ final class TestSelectionTest {
                         "dev.covey.master.wiring.ApplyCommandTest",
                         "dev.covey.master.wiring.ClaimPairsTest",
                         "dev.covey.master.wiring.ClaimsTest",
+                        "dev.covey.master.wiring.ComposeFileTest",
                         "dev.covey.master.wiring.DataLossTest",
                         "dev.covey.master.wiring.DestinationFieldsTest",
                         "dev.covey.master.wiring.DerivedCommandsTest",

@@ -37,9 +37,12 @@ final class ComposeFileTest {
                   my_db:
                     image: mariadb
                     shm_size: 128mb
+                    command: serve --password=$PASSWORD
+                    secrets: [key]
                     ulimits: {nofile: {soft: 1024, hard: 2048}}
                     healthcheck: {test: [CMD, healthcheck.sh, --connect], interval: 1m30s}
                   debug: {image: busybox, profiles: [tools], privileged: true}
+                secrets: {key: {environment: PASSWORD}}
                 volumes:
                   files:
                 """).succeeded();
@@ -62,7 +65,7 @@ final class ComposeFileTest {
                         "cluster 'blog-cron'",
                         "\"a b.php\"",
                         "domain 'blog.example.org'")
-                .contains("docker.io/wordpress:6", "PASSWORD")
+                .contains("docker.io/wordpress:6", "/run/secrets/key", "PASSWORD")
                 .doesNotContain("hush-hush", "debug", "8080");
     }
 

@@ -60,11 +60,14 @@ record VolumeFiller(DockerConnection docker, VolumeMounts mounts, DeclaredVolume
         }
     }
 
-    /** Copies one directory of an archive as the root of another. Returns whether the directory has any content. */
+    /**
+     * Copies one directory of an archive as the root of another. Returns whether it has content, or another owner than
+     * root.
+     */
     private static boolean copyDirectory(InputStream archive, String directory, TarArchiveOutputStream to)
             throws IOException {
         TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive));
-        int copied = 0;
+        boolean matters = false;
         for (TarArchiveEntry entry = from.getNextEntry(); entry != null; entry = from.getNextEntry()) {
             Optional<String> name = below(directory, entry.getName());
             Optional<String> target =
@@ -79,10 +82,10 @@ record VolumeFiller(DockerConnection docker, VolumeMounts mounts, DeclaredVolume
                 to.putArchiveEntry(entry);
                 from.transferTo(to);
                 to.closeArchiveEntry();
-                copied++;
+                matters |= name.get().length() > "./".length() || entry.getLongUserId() != 0;
             }
         }
-        return copied > 1;
+        return matters;
     }
 
     private static Optional<String> below(String directory, String name) {

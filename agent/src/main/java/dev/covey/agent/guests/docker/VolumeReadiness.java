@@ -38,11 +38,13 @@ record VolumeReadiness(VolumeStore store, AppliedSettings applied, DeclaredVolum
         return store.whyNotReady(instance.getVolumesList(), shared);
     }
 
+    /** A container without a volume at the path has written to the original. */
     private void requireNoStaleCopy(InstanceItem instance) throws InstanceException {
-        List<String> mounted =
-                volumeIds(applied.find(instance.getId()).orElse(instance)).toList();
+        List<String> mounted = applied.find(instance.getId()).orElse(instance).getVolumesList().stream()
+                .map(VolumeItem::getPath)
+                .toList();
         for (VolumeItem volume : instance.getVolumesList()) {
-            if (!mounted.contains(volume.getId())
+            if (!mounted.contains(volume.getPath())
                     && declared.copies(instance.getId()).contains(volume.getId())) {
                 throw new InstanceException(
                         "Volume '%s' is a copy from an earlier attempt, and would hide the data that was written since. Use a new volume."

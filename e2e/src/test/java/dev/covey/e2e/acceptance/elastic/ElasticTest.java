@@ -71,7 +71,7 @@ final class ElasticTest {
     void anInvalidClusterIsRefused() {
         startCluster();
         String create = "cluster create web --image first --flavor small ";
-        assertThat(machines.tried(master, create)).contains("port");
+        assertThat(machines.tried(master, create + "--instance-port 80")).contains("--port is required");
         assertThat(machines.tried(master, create + "--port 80 --min 5 --max 2"))
                 .contains("--max cannot be less than the minimum size");
         assertThat(machines.tried(master, create + "--port 80 --scale-in 0.9")).contains("--scale-in must be");

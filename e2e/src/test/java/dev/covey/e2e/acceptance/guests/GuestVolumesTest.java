@@ -84,7 +84,7 @@ final class GuestVolumesTest {
         assertThat(lab.refused("instance create bad --image db --volume data:/data --class" + " replica"))
                 .contains("keep or singleton");
         lab.covey("instance create app --image db --memory 64M --volume data:/data --env OLD=1" + SERVICE);
-        assertThat(lab.refused("instance create bad --image db --volume data:/data"))
+        assertThat(lab.refused("instance create bad --image db --volume data:/data --class singleton"))
                 .contains("is attached to instance 'app'");
         assertThat(lab.exec("app", "cat /proc/1/uid_map")).contains("1610612736");
         assertThat(lab.exec("app", "busybox stat -c %u:%g /data"))

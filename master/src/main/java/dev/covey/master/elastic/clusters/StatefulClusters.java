@@ -4,6 +4,7 @@ import dev.covey.master.guests.instances.VolumeAttachments;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.WorkerInventory;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
@@ -15,6 +16,7 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The checks that keep a change of an elastic cluster from separating its instance and that instance's data. */
@@ -51,6 +53,7 @@ public final class StatefulClusters {
         }
         builder.expectUnchanged(Key.specPrefix(GuestKinds.VOLUME));
         WorkerInstanceSpec template = spec.member().onWorker().orElseThrow();
+        requireNoOtherWriter(resources, cluster, template);
         members(resources, cluster).forEach(member -> {
             member.status()
                     .map(InstanceStatus::node)
@@ -67,6 +70,26 @@ public final class StatefulClusters {
                     "cannot get a new volume while the cluster has a release command. Roll it out once without the command.");
             WorkerInventory.requireRoom(resources, member, template);
         });
+    }
+
+    /** Such an instance is usually the same database, restored from a backup or about to become this cluster. */
+    private static void requireNoOtherWriter(Resources resources, String cluster, WorkerInstanceSpec template) {
+        Optional<WorkerInstanceSpec> before = resources
+                .get(CoreKinds.CLUSTER, cluster)
+                .flatMap(found -> ElasticSpec.of(found.spec()))
+                .flatMap(old -> old.member().onWorker());
+        template.options().volumes().stream()
+                .filter(mount -> !mount.readOnly()
+                        && before.filter(old -> old.mounts(mount.volume())).isEmpty())
+                .flatMap(mount -> PlacedVolume.find(resources, mount.volume()).users(resources).stream())
+                .filter(user -> user.spec().owner().isEmpty() && user.spec().running())
+                .findFirst()
+                .ifPresent(user -> {
+                    throw CommandPreconditions.conflict(
+                            "in_use",
+                            "Instance '%s' is running with one of these volumes. Stop or delete it first."
+                                    .formatted(user.name()));
+                });
     }
 
     /** Refuses a change that deletes the cluster's instance while that migrates. */

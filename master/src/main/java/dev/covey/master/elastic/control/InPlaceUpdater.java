@@ -100,7 +100,6 @@ record InPlaceUpdater(ElasticSpec spec, ElasticState state, ElasticController.Ow
         String network = spec.member().setting().network();
         String address = network.equals(old.setting().network()) ? old.setting().address() : "";
         if (address.isEmpty() && !network.isEmpty()) {
-
             address = IpAddressAllocator.of(resources, network).next(member.id());
         }
         List<PublishedPort> ports = spec.usesWorkerBalancers()

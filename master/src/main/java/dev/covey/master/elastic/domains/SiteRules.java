@@ -34,7 +34,7 @@ public record SiteRules(Resources resources) {
                     !spec.runsApplication()
                             || new SiteDirectory(resources).domainsOf(cluster).isEmpty(),
                     "port",
-                    "is required while the cluster has domains.");
+                    "is required while the cluster has domains. Delete them first.");
             return;
         }
         var domains = new SiteDirectory(resources).domainsOf(cluster);

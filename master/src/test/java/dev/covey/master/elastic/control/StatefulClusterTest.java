@@ -118,6 +118,12 @@ final class StatefulClusterTest {
         assertThat(volume().holdsData()).isTrue();
     }
 
+    @Test
+    void noClusterTakesTheVolumeOfARunningInstance() {
+        cluster.bench.seed.create("restored", cluster.wanted().member());
+        assertThatThrownBy(() -> cluster.create("db", "{" + MOUNT + "}")).hasMessageContaining("'restored' is running");
+    }
+
     private VolumeSpec volume() {
         return cluster.bench.resources().require(GuestKinds.VOLUME, "data").spec();
     }
