@@ -131,6 +131,13 @@ final class AnswersTest {
     }
 
     @Test
+    void anOutdatedListSaysSo() {
+        assertThat(CliRunner.run(directory, "route", "list").err()).doesNotContain("may be outdated");
+        master.stale = true;
+        assertThat(CliRunner.run(directory, "route", "list").err()).contains("may be outdated");
+    }
+
+    @Test
     void aWriteThatWasNeverSentIsNotReportedAsPossiblyApplied() {
         master.close();
         for (List<String> write : WRITES) {

@@ -19,6 +19,11 @@ public final class RequestHistory {
         }
     }
 
+    /** Returns whether the last answer came from a copy that no quorum has confirmed. */
+    public boolean isStale() {
+        return stale;
+    }
+
     /** Returns the text of a refusal. That nothing was done holds for its request, but not for earlier ones. */
     String qualify(String refusal) {
         return wrote ? refusal.replace(Problem.NOTHING_DONE, "The command's earlier changes remain.") : refusal;

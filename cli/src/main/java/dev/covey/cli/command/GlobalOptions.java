@@ -118,7 +118,7 @@ public final class GlobalOptions {
     /** Returns the printer for the selected format. */
     public OutputPrinter output() {
         var line = java.util.Objects.requireNonNull(spec).commandLine();
-        return new OutputPrinter(format, line.getOut(), line.getErr());
+        return new OutputPrinter(format, line.getOut(), line.getErr(), CommandLineState.historyOf(spec)::isStale);
     }
 
     /** The data directory of the node on this machine. */

@@ -6,6 +6,7 @@ import dev.covey.model.json.Json;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,9 +19,16 @@ public final class OutputPrinter {
     private final OutputFormat format;
     private final PrintWriter out;
     private final PrintWriter err;
+    private final BooleanSupplier stale;
 
     /** Prints in a format. */
     public OutputPrinter(OutputFormat format, PrintWriter out, PrintWriter err) {
+        this(format, out, err, () -> false);
+    }
+
+    /** Creates a printer that warns above a table if {@code stale} says that no quorum has confirmed its data. */
+    public OutputPrinter(OutputFormat format, PrintWriter out, PrintWriter err, BooleanSupplier stale) {
+        this.stale = stale;
         this.format = format;
         this.out = out;
         this.err = err;
@@ -43,6 +51,7 @@ public final class OutputPrinter {
 
     /** Prints a list, which is an array or an object with items. */
     public void list(JsonNode answer, TextTable<?> table, String whenEmpty) {
+        warnIfStale();
         if (isMachineReadable()) {
             document(answer);
             return;
@@ -58,12 +67,19 @@ public final class OutputPrinter {
 
     /** Prints a list that the command has made itself: its rows, or its document. */
     public void list(JsonNode document, List<TableRow> rows, String whenEmpty) {
+        warnIfStale();
         if (isMachineReadable()) {
             document(document);
         } else if (rows.isEmpty()) {
             note(whenEmpty);
         } else {
             lines(TextTable.aligned(rows.getFirst().headings, rows));
+        }
+    }
+
+    private void warnIfStale() {
+        if (!isMachineReadable() && stale.getAsBoolean()) {
+            note("This list may be outdated, because no majority of the masters has confirmed it.");
         }
     }
 

@@ -8,6 +8,7 @@ import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.model.json.Json;
 import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -43,8 +44,11 @@ final class ReaddressTest {
         // Its vote is needed from now on: it is reached, or nothing is written.
         cluster.process(cluster.two).signal("KILL");
         until("it votes there", () -> machines.writes(one, "after"));
-        // During an election, a master answers from its own copy and marks the list as stale.
-        until("it has the write", () -> machines.covey(three, "route list").contains("after"));
+        // A list has every earlier write unless it says otherwise, as it may during an election.
+        assertThat(Awaitility.await("a quorum confirms the list")
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> machines.covey(three, "route list"), list -> !list.contains("may be outdated")))
+                .contains("after");
         assertThat(cluster.process(three).alive()).isTrue();
         until(
                 "its console's certificate names the address",
