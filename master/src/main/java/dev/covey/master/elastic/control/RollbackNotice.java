@@ -84,7 +84,8 @@ public final class RollbackNotice {
                 .map(InstanceExit::message)
                 .orElseGet(() -> FailedChecks.why(resources, instance));
         String cause = why.isEmpty() ? "" : " %s: %s".formatted(instance.name(), why);
-        return instance.spec().runsInCloud()
+        // After a rollback in place, the instance has the log of the restored version.
+        return instance.spec().runsInCloud() || instance.spec().updatesInPlace()
                 ? cause
                 : cause + " See 'covey instance logs %s'.".formatted(ShellWords.lastArgument(instance.name()));
     }
