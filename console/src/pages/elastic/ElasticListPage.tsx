@@ -49,7 +49,7 @@ export default function ElasticListPage() {
   return (
     <Page
       title="Elastic clusters"
-      text="Identical instances behind a load balancer that scale with load."
+      text="Services, background workers and jobs, with health checks and safe updates."
       actions={create}
     >
       {synced ? null : <Skeleton rows={3} />}

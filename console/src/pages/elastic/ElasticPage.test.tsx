@@ -75,7 +75,7 @@ test("a job is created without a port", async ({ page, enter }) => {
     .getByRole("textbox", { name: /^Schedule/ })
     .fill("30 2 * * *");
   await dialogOf(page).getByRole("button", { name: "Create cluster" }).click();
-  await expect(dialogOf(page)).toContainText("Wait for healthy instances");
+  await expect(dialogOf(page)).toContainText("The job is ready to run");
 });
 
 test("rebalancing can be turned off", async ({ page, enter }) => {

@@ -65,7 +65,11 @@ function Details({ cluster }: { cluster: ElasticCluster }) {
   const { show } = useDialog();
   const reason = useWriteReason("guests");
   const [chosen, choose] = useParam("tab");
-  const tab = TABS.find(({ value }) => value === chosen) ?? TABS[0];
+  // A job's overview has its runs and their logs.
+  const tabs = TABS.filter(
+    ({ value }) => !elastic.job || !["domains", "logs", "runs"].includes(value),
+  );
+  const tab = tabs.find(({ value }) => value === chosen) ?? TABS[0];
   return (
     <Page
       title={name}
@@ -110,7 +114,7 @@ function Details({ cluster }: { cluster: ElasticCluster }) {
       ))}
       <RolloutProgress cluster={cluster} />
       <div>
-        <Segments label="Section" value={tab.value} choices={TABS} onChange={choose} />
+        <Segments label="Section" value={tab.value} choices={tabs} onChange={choose} />
       </div>
       <tab.Content cluster={cluster} />
     </Page>
