@@ -6,7 +6,7 @@
 test_packages=(nftables iproute2 openssh-server openssh-client openssl curl procps iputils-ping
     wireguard-tools wireguard-go fuse3 shellcheck faketime bind9 systemd gpg gpg-agent gpgv
     vim-tiny nano rsync git inotify-tools python3-jsonschema yq socat ufw fail2ban
-    haproxy keepalived podman runc iptables netavark aardvark-dns busybox-static docker-registry
+    haproxy keepalived podman runc iptables netavark conntrack busybox-static docker-registry
     qemu-system-x86 qemu-utils ovmf genisoimage dnsmasq-base xfsprogs btrfs-progs restic
     grub-common python3-venv prometheus
     postgresql-15 python3-django python3-psycopg2 gunicorn)

@@ -12,8 +12,8 @@ debian13_bare=systemd-sysv,udev,dbus,libpam-systemd,apparmor,openssh-server,nfta
 debian13_bare+=,kmod,procps,curl,netbase,e2fsprogs
 
 # What Covey installs for a worker.
-debian13_archive=(podman netavark aardvark-dns iptables uidmap wireguard-tools wireguard-go xfsprogs
-    haproxy keepalived fuse3 nftables)
+debian13_archive=(podman netavark iptables uidmap wireguard-tools wireguard-go xfsprogs
+    dnsmasq-base conntrack haproxy keepalived fuse3 nftables)
 
 # What tests use besides, and the programs that Covey has to share a server with. crun refuses the
 # mixed control groups that a test host may inherit from its machine.

@@ -38,7 +38,7 @@ final class FileWritesTest {
             """
                     CoreProcess ReportSocket ConfigSocketServer
                     PodmanService UnconfinedCommand ContainerTrial
-                    QemuMachine GuestNetwork HostsFiles ManagedDaemon ProcessWatchdog
+                    QemuMachine DnsmasqProcess HostsFiles ManagedDaemon ProcessWatchdog
                     WatchdogFeed DirectoryLock PackageBuilder HealthServer EmbeddedHttpServer
                     SocketDirectory EtcdProcess PeerLink LogArchive VersionSwitch
                     """,

@@ -12,6 +12,9 @@ public final class NetworkNames {
     /** The number of addresses in {@link #SERVICE_RANGE}. */
     public static final int SERVICE_ADDRESSES = 1 << 13;
 
+    /** The domain of the clusters' qualified names. */
+    public static final String DOMAIN = "cluster.internal";
+
     private static final int MAX_HOST_LENGTH = 63;
 
     private NetworkNames() {}
@@ -26,7 +29,7 @@ public final class NetworkNames {
 
     /** Returns the host name of a cluster that no instance can have. */
     public static String qualified(String cluster) {
-        return host(cluster) + ".cluster.internal";
+        return host(cluster) + "." + DOMAIN;
     }
 
     /** Returns an address of {@link #SERVICE_RANGE}; any index wraps around. */

@@ -24,6 +24,7 @@ import dev.covey.agent.guests.migration.MigrationEngine;
 import dev.covey.agent.guests.migration.MigrationReceiver;
 import dev.covey.agent.guests.migration.MigrationSender;
 import dev.covey.agent.guests.network.MemberPortGuard;
+import dev.covey.agent.guests.network.NameServers;
 import dev.covey.agent.guests.network.NetworkGuard;
 import dev.covey.agent.guests.network.NetworkReconciler;
 import dev.covey.agent.guests.network.ServiceReconciler;
@@ -112,6 +113,7 @@ public final class GuestComponent implements AgentProduct {
     private final VolumeReplicator replicator;
     private final SingletonLeases leases;
     private final WireGuardDriver tunnels;
+    private final NameServers nameServers;
     private final Map<NodeRequest.TaskCase, NodeTask> tasks;
 
     GuestComponent(AgentCore core) throws IOException {
@@ -138,6 +140,8 @@ public final class GuestComponent implements AgentProduct {
         Predicate<String> ownDevices = BridgeNames.ofNetworks(context.node().nodeId());
         var networks = new NetworkGuard(
                 () -> HostNetworks.read(ownDevices), core.masters()::list, core.connected(), context.clock());
+        nameServers = new NameServers(
+                context.node().nodeId(), NodePorts.nameServers(context.node().ports()), desired, host, report);
         startInstances(core.capacity(), core.connected(), networks);
         startNetworks(networks);
     }
@@ -146,6 +150,7 @@ public final class GuestComponent implements AgentProduct {
         String node = context.node().nodeId();
         for (StepLoop each : List.of(
                 loop("member-ports", new MemberPortGuard(node, desired, host, report)),
+                loop("name-servers", nameServers),
                 loop("services", new ServiceReconciler(node, desired, host, guard, report)),
                 loop("networks", new NetworkReconciler(desired, tunnels, engines.names(), guard, report)))) {
             desired.onChange(each::wake);
@@ -238,7 +243,10 @@ public final class GuestComponent implements AgentProduct {
                     exits,
                     marks,
                     boot,
-                    egress::beforeStart,
+                    () -> {
+                        egress.beforeStart();
+                        var _ = nameServers.reconcile();
+                    },
                     ranges,
                     context.tasks()::executeHeavy);
             String name = containers ? "instances" : "machines";

@@ -5,6 +5,7 @@ import dev.covey.agent.guests.egress.GuestEgressFilter;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.network.MemberPortGuard;
+import dev.covey.agent.guests.network.NameServers;
 import dev.covey.agent.guests.network.ServiceReconciler;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
@@ -63,6 +64,7 @@ final class WorkloadTeardown {
             GuestEngines.tunnels(directory, node, host, IdGenerator.secure()).reconcile(List.of(), 0);
             if (stopped) {
                 GuestEgressFilter.remove(node.nodeId(), host);
+                NameServers.remove(node.nodeId(), host);
             }
         } catch (InstanceException | IOException e) {
             LOG.error("instances or tunnels may still be running: {}", e.getMessage());

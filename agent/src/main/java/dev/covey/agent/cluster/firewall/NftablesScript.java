@@ -39,7 +39,11 @@ final class NftablesScript {
                     FirewallChain.PUBLISHED,
                     "prerouting priority -140",
                     "iif lo accept\nfib daddr type != local accept"),
-            new Hook(FirewallChain.NODE_IN, "input priority 10", "iif lo accept"),
+            // The rule for containers' DNS does not match a query that has been redirected to another port.
+            new Hook(FirewallChain.NODE_IN, "input priority 10", """
+                    iif lo accept
+                    iifname "cvy-*" meta l4proto udp ct original proto-dst 53 accept
+                    iifname "cvy-*" meta l4proto tcp ct original proto-dst 53 accept"""),
             // Published ports have had their rules, but connections to a cluster's name have not.
             new Hook(
                     FirewallChain.INSTANCE_IN,

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.network.DnsmasqProcess;
 import dev.covey.agent.guests.network.BridgeGateway;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.platform.host.BridgeNames;
@@ -27,6 +28,8 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     /** Leaves room for the overhead of the tunnels. */
     private static final String MTU = "1420";
 
+    private static final String PODMAN_CREATE = "/v4.0.0/libpod/networks/create";
+
     /** Configures a new container to join a network, creating the network if necessary. */
     void attach(DockerConnection docker, NetworkAttachmentItem attachment, ObjectNode container) throws IOException {
         String bridge = ensureNetwork(docker, attachment);
@@ -35,6 +38,10 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
                 .put("NetworkMode", bridge)
                 .withArrayProperty("Binds")
                 .add(files.file(bridge) + ":/etc/hosts:ro,z");
+        if (DnsmasqProcess.isAvailable(programs)) {
+            String gateway = PrivateSubnet.parse(attachment.getRange()).gateway();
+            container.withObjectProperty("HostConfig").putArray("Dns").add(gateway);
+        }
         container
                 .putObject("NetworkingConfig")
                 .putObject("EndpointsConfig")
@@ -55,19 +62,23 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
         container.withObjectProperty("HostConfig").put("NetworkMode", name);
     }
 
-    /** Podman's Docker API always adds a name server, which needs port 53 and lists the other containers. */
     private void createWithAnyRange(DockerConnection docker, String name) throws IOException {
-        if (!docker.isPodman()) {
+        if (docker.isPodman()) {
+            docker.request("POST", PODMAN_CREATE).body(podmanBridge(name)).send();
+        } else {
             docker.request("POST", "/networks/create").body(bridge(name)).send();
-            return;
         }
+    }
+
+    /** Podman's Docker API always adds a name server, which needs port 53 and knows only this worker's containers. */
+    private ObjectNode podmanBridge(String name) {
         ObjectNode network = Json.object()
                 .put("name", name)
                 .put("driver", "bridge")
                 .put("network_interface", name)
                 .put("dns_enabled", false);
         network.putObject("labels").put(DockerEngine.NODE, node);
-        docker.request("POST", "/v4.0.0/libpod/networks/create").body(network).send();
+        return network;
     }
 
     private ObjectNode bridge(String name) {
@@ -88,29 +99,36 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     /** Creates the network if it is missing and returns its name. */
     private String ensureNetwork(DockerConnection docker, NetworkAttachmentItem attachment) throws IOException {
         String name = BridgeNames.name(node, attachment.getNetwork());
-        if (!exists(docker, name)) {
-            PrivateSubnet range = PrivateSubnet.parse(attachment.getRange());
-            ObjectNode network = bridge(name);
-            network.withObjectProperty("Options").put("com.docker.network.driver.mtu", MTU);
-            if (isDocker28(docker)) {
-                // It would drop all that reaches a container from another interface, such as the tunnel.
-                network.withObjectProperty("Options")
-                        .put("com.docker.network.bridge.gateway_mode_ipv4", "nat-unprotected");
-            }
-            network.putObject("IPAM")
-                    .putArray("Config")
-                    .addObject()
-                    .put("Subnet", range.toString())
-                    .put("Gateway", range.gateway());
-            docker.request("POST", "/networks/create").body(network).send();
+        if (exists(docker, name)) {
+            return name;
         }
+        PrivateSubnet range = PrivateSubnet.parse(attachment.getRange());
+        if (docker.isPodman()) {
+            ObjectNode network = podmanBridge(name);
+            network.putObject("options").put("mtu", MTU);
+            network.putArray("subnets").addObject().put("subnet", range.toString()).put("gateway", range.gateway());
+            docker.request("POST", PODMAN_CREATE).body(network).send();
+            return name;
+        }
+        ObjectNode network = bridge(name);
+        network.withObjectProperty("Options").put("com.docker.network.driver.mtu", MTU);
+        if (isDocker28(docker)) {
+            // It would drop all that reaches a container from another interface, such as the tunnel.
+            network.withObjectProperty("Options").put("com.docker.network.bridge.gateway_mode_ipv4", "nat-unprotected");
+        }
+        network.putObject("IPAM")
+                .putArray("Config")
+                .addObject()
+                .put("Subnet", range.toString())
+                .put("Gateway", range.gateway());
+        docker.request("POST", "/networks/create").body(network).send();
         return name;
     }
 
     /** Docker 28 has version 1.48 of the API. Docker 27 refuses the option that it needs. */
     private static boolean isDocker28(DockerConnection docker) throws IOException {
         String version = docker.request("GET", "/_ping").responseHeader("Api-Version");
-        return !docker.isPodman() && version.matches("1\\.(4[89]|[5-9][0-9])");
+        return version.matches("1\\.(4[89]|[5-9][0-9])");
     }
 
     /** Pins the MAC addresses of a container's bridges; see {@link BridgeGateway#pinMacAddress}. */

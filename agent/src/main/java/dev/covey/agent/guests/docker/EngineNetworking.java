@@ -10,7 +10,6 @@ import dev.covey.agent.platform.hoststate.HostResource;
 import dev.covey.agent.platform.hoststate.NetworkDevice;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,9 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The bridges, the packet rules and the name server that the engine has set up for a node's running containers. An
- * engine sets them up when a container starts, and never checks them again. Podman can be asked to repeat the setup.
- * Docker repeats it only when it restarts, which would also stop the administrator's own containers.
+ * The bridges and the packet rules that the engine has set up for a node's running containers. An engine sets them up
+ * when a container starts, and never checks them again. Podman can be asked to repeat the setup. Docker repeats it only
+ * when it restarts, which would also stop the administrator's own containers.
  */
 final class EngineNetworking implements HostResource {
     private static final Duration RELOAD_TIMEOUT = Duration.ofMinutes(1);
@@ -37,7 +36,6 @@ final class EngineNetworking implements HostResource {
     /** A reload interrupts a container's traffic for a moment, so it is not repeated without end. */
     private static final int MAX_RELOADS = 10;
 
-    private static final Path NAME_SERVER = Path.of("/run/containers/networks/aardvark-dns");
     private static final Pattern RULES_OFF = Pattern.compile("\"iptables\"\\s*:\\s*false");
 
     private final String node;
@@ -60,7 +58,7 @@ final class EngineNetworking implements HostResource {
         List<NetworkDevice> ports = NetworkDevice.startingWith(BridgeNames.PREFIX).stream()
                 .flatMap(EngineNetworking::portsUp)
                 .toList();
-        return Objects.hash(ChangeCounters.netfilter(now), ChangeCounters.routes(now), ports, nameServerRuns());
+        return Objects.hash(ChangeCounters.netfilter(now), ChangeCounters.routes(now), ports);
     }
 
     @Override
@@ -135,8 +133,6 @@ final class EngineNetworking implements HostResource {
         unplugged(endpoints)
                 .forEach(each -> faults.putIfAbsent(
                         each, "The container at %s was cut off from its bridge.".formatted(each.address())));
-        withoutNameServer(endpoints)
-                .ifPresent(each -> faults.putIfAbsent(each, "Podman's name server aardvark-dns had ended."));
         if (!faults.isEmpty()) {
             faults.keySet().retainAll(endpoints());
         }
@@ -205,20 +201,6 @@ final class EngineNetworking implements HostResource {
         } catch (IOException e) {
             return false; // it has just stopped
         }
-    }
-
-    /** Podman's name server runs while a network has a file in its directory. The reload of any container starts it. */
-    private static Optional<ContainerEndpoint> withoutNameServer(List<ContainerEndpoint> endpoints) {
-        return endpoints.stream()
-                .filter(each -> Files.exists(NAME_SERVER.resolve(each.bridge())))
-                .findFirst()
-                .filter(_ -> !nameServerRuns());
-    }
-
-    private static boolean nameServerRuns() {
-        String pid = KernelFiles.read(NAME_SERVER.resolve("aardvark.pid")).strip();
-        return pid.matches("\\d+")
-                && !KernelFiles.read(Path.of("/proc", pid, "cmdline")).isEmpty();
     }
 
     private List<ContainerEndpoint> endpoints() throws IOException {

@@ -183,7 +183,11 @@ final class IptablesPassage implements FirewallPassage {
         }
         return Stream.concat(
                         rules.stream().map(rule -> "-A " + forward + " " + rule),
-                        Stream.of("udp --dport 53", "tcp --dport 53", "udp --dport 67")
+                        // A query has been redirected to another port by now.
+                        Stream.of(
+                                        "udp -m conntrack --ctorigdstport 53",
+                                        "tcp -m conntrack --ctorigdstport 53",
+                                        "udp --dport 67")
                                 .map(service -> "-A %s -i cvy-+ -p %s -j ACCEPT".formatted(input, service)))
                 .toList();
     }

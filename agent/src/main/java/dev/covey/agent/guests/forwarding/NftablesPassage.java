@@ -27,7 +27,11 @@ record NftablesPassage(HostPrograms programs, String owner) implements FirewallP
                     "oifname \"cvy-*\" ct state established,related accept",
                     "oifname \"cvy-*\" ct status dnat accept"),
             "input",
-            List.of("iifname \"cvy-*\" udp dport { 53, 67 } accept", "iifname \"cvy-*\" tcp dport 53 accept"));
+            // A query has been redirected to another port by now.
+            List.of(
+                    "iifname \"cvy-*\" udp dport 67 accept",
+                    "iifname \"cvy-*\" meta l4proto udp ct original proto-dst 53 accept",
+                    "iifname \"cvy-*\" meta l4proto tcp ct original proto-dst 53 accept"));
 
     private static final Pattern RULE = Pattern.compile("^\\t\\t(.*) # handle (\\d+)$", Pattern.MULTILINE);
 

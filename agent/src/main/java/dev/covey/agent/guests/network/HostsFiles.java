@@ -75,7 +75,8 @@ public final class HostsFiles {
         return known.getOrDefault(BridgeNames.name(node, network), LOCALHOST_ENTRIES);
     }
 
-    private static String text(SegmentItem segment) {
+    /** Returns the content of a hosts file with the names of a network. */
+    static String text(SegmentItem segment) {
         StringBuilder text = new StringBuilder(LOCALHOST_ENTRIES);
         // These lines come first, so that they do not move while instances come and go.
         for (ServiceItem each : segment.getServicesList()) {

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.qemu;
 
+import dev.covey.agent.guests.network.DnsmasqProcess;
 import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
@@ -37,16 +38,12 @@ final class GuestNetwork {
     private final String instance;
     private final String tap;
 
-    /** For dnsmasq, which gives up root and so cannot enter the data directory. */
-    private final Path runDirectory;
-
+    private final DnsmasqProcess dnsmasq;
     private final NftablesTable table;
     private final ResourceKeeper proxyArp;
 
     /** By the names of the tap devices. */
     private final Map<String, ResourceKeeper> cards = new HashMap<>();
-
-    private String appliedNames = "";
 
     /** The ports that this agent has found free and has published. */
     private Set<Integer> published = Set.of();
@@ -56,7 +53,7 @@ final class GuestNetwork {
         this.programs = host.programs();
         this.instance = instance;
         this.tap = tap("");
-        this.runDirectory = Path.of("/run", tap);
+        this.dnsmasq = new DnsmasqProcess(programs, Path.of("/run", tap));
         this.table = new NftablesTable(host.state(), "inet " + tap);
         this.proxyArp = host.state().keeper();
     }
@@ -135,21 +132,7 @@ final class GuestNetwork {
                 ports.stream().filter(port -> !taken.contains(port)).toList();
         table.apply(rules(address, usable));
         published = usable.stream().map(PortItem::getOutside).collect(Collectors.toSet());
-        String names = host.names().entries(address.network());
-        Optional<ProcessHandle> server = dnsmasq();
-        if (server.isEmpty() || !names.equals(appliedNames)) {
-            Files.createDirectories(runDirectory);
-            Files.setPosixFilePermissions(runDirectory, PosixFilePermissions.fromString("rwxr-xr-x"));
-            Files.setPosixFilePermissions(
-                    Files.writeString(runDirectory.resolve("hosts"), names),
-                    PosixFilePermissions.fromString("rw-r--r--"));
-            appliedNames = names;
-            if (server.isPresent()) {
-                programs.output("sh", "-c", "kill -HUP " + server.get().pid());
-            } else {
-                startDnsmasq(address);
-            }
-        }
+        dnsmasq.serve(host.names().entries(address.network()), dnsmasqOptions(address));
         requireFree(taken);
     }
 
@@ -214,15 +197,10 @@ final class GuestNetwork {
     }
 
     /** The lease never ends, so a guest needs no server that remembers it after a migration. */
-    private void startDnsmasq(GuestAddress address) throws IOException {
-        List<String> command = List.of(
-                programs.find("dnsmasq").map(Path::toString).orElse("dnsmasq"),
-                "--conf-file=/dev/null",
-                "--pid-file=" + runDirectory.resolve("pid"),
+    private List<String> dnsmasqOptions(GuestAddress address) throws IOException {
+        return List.of(
                 "--bind-interfaces",
                 "--listen-address=" + serverAddress(),
-                "--no-hosts",
-                "--addn-hosts=" + runDirectory.resolve("hosts"),
                 "--leasefile-ro",
                 "--dhcp-authoritative",
                 "--no-ping",
@@ -233,14 +211,6 @@ final class GuestNetwork {
                 "--dhcp-option=option:router," + address.gateway(),
                 "--dhcp-option=option:dns-server," + address.gateway(),
                 "--dhcp-option-force=option:mtu," + address.mtu());
-        programs.output(DetachedCommand.of("dnsmasq", command).toArray(String[]::new));
-    }
-
-    private Optional<ProcessHandle> dnsmasq() {
-        String pid = KernelFiles.read(runDirectory.resolve("pid")).strip();
-        boolean ours = pid.matches("[0-9]{1,9}")
-                && KernelFiles.read(Path.of("/proc", pid, "cmdline")).contains(tap);
-        return ours ? ProcessHandle.of(Long.parseLong(pid)) : Optional.empty();
     }
 
     /** Deletes the tap device of one network interface. */
@@ -251,7 +221,7 @@ final class GuestNetwork {
 
     /** Removes everything that this class has set up, also for an earlier agent. */
     synchronized void disconnect() throws IOException {
-        dnsmasq().ifPresent(ProcessHandle::destroyForcibly);
+        dnsmasq.stop();
         published = Set.of();
         proxyArp.release();
         if (!cards.isEmpty() || NetworkDevice.find(tap).isPresent()) {
@@ -263,9 +233,6 @@ final class GuestNetwork {
             if (device.attribute("ifalias").equals(tap)) {
                 delete(device.name());
             }
-        }
-        for (String file : List.of("pid", "hosts", "")) {
-            Files.deleteIfExists(runDirectory.resolve(file));
         }
     }
 }

@@ -27,15 +27,17 @@ public final class SystemPackages {
     private static final Requirement IP = new Requirement("ip", "iproute2", "iproute");
     private static final Requirement WG = new Requirement("wg", "wireguard-tools");
     private static final Requirement WG_GO = new Requirement("wireguard-go", "wireguard-go", "kernel-modules");
-    private static final Requirement PODMAN =
-            new Requirement("podman", "podman netavark aardvark-dns iptables", "podman");
+    private static final Requirement DNSMASQ = new Requirement("dnsmasq", "dnsmasq-base", "dnsmasq");
+    private static final Requirement CONNTRACK = new Requirement("conntrack", "conntrack", "conntrack-tools");
+    private static final Requirement PODMAN = new Requirement("podman", "podman netavark iptables", "podman");
 
     private SystemPackages() {}
 
     private static List<Requirement> of(ProgramSet set) {
         return switch (set) {
             case VPN -> List.of(NFT);
-            case INSTANCES -> List.of(NFT, IP, PODMAN, WG, WG_GO, new Requirement("mkfs.xfs", "xfsprogs"));
+            case INSTANCES ->
+                List.of(NFT, IP, PODMAN, WG, WG_GO, DNSMASQ, CONNTRACK, new Requirement("mkfs.xfs", "xfsprogs"));
             case BALANCER ->
                 List.of(NFT, new Requirement("haproxy", "haproxy"), new Requirement("keepalived", "keepalived"));
             case MACHINES ->
@@ -45,7 +47,8 @@ public final class SystemPackages {
                         new Requirement("qemu-system-x86_64", "qemu-system-x86 ovmf", "qemu-system-x86 edk2-ovmf"),
                         new Requirement("qemu-img", "qemu-utils", "qemu-img"),
                         new Requirement("genisoimage", "genisoimage"),
-                        new Requirement("dnsmasq", "dnsmasq-base", "dnsmasq"));
+                        DNSMASQ,
+                        CONNTRACK);
             case BACKUPS -> List.of(new Requirement("restic", "restic"));
         };
     }

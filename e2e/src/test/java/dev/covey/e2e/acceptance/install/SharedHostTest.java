@@ -29,7 +29,7 @@ final class SharedHostTest {
             memory=$(find /sys/fs/cgroup/memory -name "libpod-$container.scope")/memory.limit_in_bytes
             pids=$(find /sys/fs/cgroup/pids -name "libpod-$container.scope")/pids.max
             key=$(wg show $tunnel public-key)
-            ports=NETAVARK-HOSTPORT-DNAT dns=/run/containers/networks/aardvark-dns net=/sys/class/net
+            ports=NETAVARK-HOSTPORT-DNAT dns=/run/$tunnel-names-$bridge net=/sys/class/net
             """;
 
     private static final String COVEYS_PORTS = "8443:8447";
@@ -100,7 +100,8 @@ final class SharedHostTest {
             nft delete table inet netavark              ; nft list table inet netavark
             nft flush chain inet netavark PREROUTING    ; nft list chain inet netavark PREROUTING | grep -q jump
             nft flush chain inet netavark $ports        ; nft list chain inet netavark $ports | grep -q jump
-            kill $(cat $dns/aardvark.pid)               ; grep -q aardvark /proc/$(cat $dns/aardvark.pid)/cmdline
+            kill $(cat $dns/pid)                        ; grep -q dnsmasq /proc/$(cat $dns/pid)/cmdline
+            nft delete table inet $tunnel-names         ; nft list table inet $tunnel-names
             sysctl net.ipv4.conf.eth0.forwarding=0      ; grep -q 1 /proc/sys/net/ipv4/conf/eth0/forwarding
             sysctl net.ipv4.ip_forward=0                ; grep -q 1 /proc/sys/net/ipv4/ip_forward
             sysctl net.ipv4.conf.$bridge.proxy_arp=0    ; grep -q 1 /proc/sys/net/ipv4/conf/$bridge/proxy_arp

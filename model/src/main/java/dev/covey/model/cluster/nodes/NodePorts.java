@@ -36,6 +36,11 @@ public record NodePorts(int https, int agents, int raft, int inbound) {
         return Set.of(https, agents, raft);
     }
 
+    /** Returns the TCP and UDP port of the name servers, which listen only on private networks' bridges: the base. */
+    public static int nameServers(NodePorts of) {
+        return of.https() - 3;
+    }
+
     /** Returns the TCP port on which a worker receives migrations and replicas: base + 2. */
     public static int transfers(NodePorts of) {
         return of.https() - 1;

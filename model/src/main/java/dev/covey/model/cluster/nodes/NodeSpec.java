@@ -193,7 +193,10 @@ public record NodeSpec(
                 covey.apply("port for Raft").port(id, ports.raft(), ClaimUse.RESERVED),
                 covey.apply("relay for imported subscription URLs")
                         .port(id, NodePorts.importedUrls(ports), ClaimUse.RESERVED));
+        Claim.Owner names = covey.apply("name server for private networks");
         Stream<Claim> forWork = Stream.of(
+                        names.port(id, NodePorts.nameServers(ports), ClaimUse.RESERVED),
+                        names.udpPort(id, NodePorts.nameServers(ports), ClaimUse.RESERVED),
                         covey.apply("relay for sites").port(id, SharedPorts.RELAY, ClaimUse.RESERVED),
                         covey.apply("port for migrations").port(id, NodePorts.transfers(ports), ClaimUse.RESERVED),
                         covey.apply("tunnel for private networks")
