@@ -5,7 +5,9 @@ import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.Destination;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Setting;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.json.Json;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -21,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Reads an untrusted JSON object into a request record. Unlike Jackson's binding, it coerces nothing, never quotes a
  * string that may be secret, and names the field in each refusal. A component is required unless it is an
- * {@code Optional} or a {@code Map}. Thread-safe.
+ * {@code Optional}, a {@code Map} or a {@link Setting} with a default. Thread-safe.
  */
 public final class RequestBinder {
     /** Reflection is done once for each record: a reader takes a constructor's argument from a request's fields. */
@@ -96,8 +98,21 @@ public final class RequestBinder {
                         .flatMap(given -> given instanceof List<?> list ? list.stream() : Stream.of(given))
                         .forEach(text -> OutboundPolicy.checkField(name, text.toString()));
             }
-            return optional ? value : value.orElseThrow(() -> fields.missing(name));
+            if (optional) {
+                return value;
+            }
+            return value.isPresent() ? value.get() : defaultOf(component, name).orElseThrow(() -> fields.missing(name));
         };
+    }
+
+    /** Returns the default of a setting that no patch has filled in, as in an item of a list. */
+    private static Optional<?> defaultOf(RecordComponent component, String name) {
+        Setting setting = component.getAnnotation(Setting.class);
+        if (setting == null || setting.byDefault().isEmpty()) {
+            return Optional.empty();
+        }
+        ObjectNode alone = Json.object().set(name, Json.readTree(Json.utf8(setting.byDefault())));
+        return value(new RequestFields(alone), name, component.getGenericType());
     }
 
     @SuppressWarnings("unchecked") // The enum's type is known only at run time.
