@@ -565,6 +565,11 @@ export interface CreateClusterRequest {
     path?: string | null;
     readOnly?: boolean | null;
   }[];
+  hostPorts?: {
+    outside: number;
+    inside: number;
+    protocol?: "tcp" | "udp";
+  }[];
   stateful?: boolean;
   together?: string;
   healthCommand?: string;
@@ -719,6 +724,7 @@ export interface CreateInstanceRequest {
   ports?: {
     outside: number;
     inside: number;
+    protocol?: "tcp" | "udp";
   }[];
   class?: "keep" | "replica" | "singleton";
   sshKey?: string;
@@ -1012,6 +1018,11 @@ export interface Elastic {
   healthCommandTimeoutSeconds: number;
   healthCommandRetries: number;
   volumes: Mount[];
+  hostPorts: {
+    outside: number;
+    inside: number;
+    protocol: "tcp" | "udp";
+  }[];
   stateful: boolean;
   together: string;
   aliases: string[];
@@ -1089,6 +1100,7 @@ export interface Elastic {
     current: boolean;
     node: string;
     nodeName: string;
+    nodeAddress: string;
     state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable" | "Blocked";
     why: string;
     healthy: boolean;
@@ -1509,6 +1521,7 @@ export interface Instance {
   ports: {
     outside: number;
     inside: number;
+    protocol: "tcp" | "udp";
   }[];
   class: "keep" | "replica" | "singleton";
   cluster: string;
@@ -2412,6 +2425,11 @@ export interface SimulateScalingRequest {
     path?: string | null;
     readOnly?: boolean | null;
   }[];
+  hostPorts?: {
+    outside: number;
+    inside: number;
+    protocol?: "tcp" | "udp";
+  }[];
   stateful?: boolean;
   together?: string;
   healthCommand?: string;
@@ -2709,6 +2727,11 @@ export interface UpdateClusterRequest {
     path?: string | null;
     readOnly?: boolean | null;
   }[];
+  hostPorts?: {
+    outside: number;
+    inside: number;
+    protocol?: "tcp" | "udp";
+  }[];
   stateful?: boolean;
   together?: string;
   healthCommand?: string;
@@ -2860,6 +2883,7 @@ export interface UpdateInstanceRequest {
   ports?: {
     outside: number;
     inside: number;
+    protocol?: "tcp" | "udp";
   }[];
   class?: "keep" | "replica" | "singleton";
   sshKey?: string;
@@ -4947,6 +4971,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: [],
       description: "The volumes to mount. They make the cluster stateful.",
     },
+    "hostPorts": {
+      type: "array",
+      default: [],
+      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make the cluster stateful.",
+    },
     "stateful": {
       type: "boolean",
       default: false,
@@ -5406,6 +5435,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "volumes": {
       type: "array",
       description: "The volumes to mount. They make the cluster stateful.",
+    },
+    "hostPorts": {
+      type: "array",
+      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make the cluster stateful.",
     },
     "stateful": {
       type: "boolean",
@@ -7367,7 +7400,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
     },
-    "ports": {"type":"array","default":[],"description":"TCP ports to publish on its worker."},
+    "ports": {"type":"array","default":[],"description":"The ports to publish on its worker."},
     "class": {
       type: "string",
       default: "keep",
@@ -7518,7 +7551,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
     },
-    "ports": {"type":"array","description":"TCP ports to publish on its worker."},
+    "ports": {"type":"array","description":"The ports to publish on its worker."},
     "class": {
       type: "string",
       enum: ["keep","replica","singleton"],
@@ -7937,6 +7970,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "volumes": {
       type: "array",
       description: "The volumes to mount. They make the cluster stateful.",
+    },
+    "hostPorts": {
+      type: "array",
+      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make the cluster stateful.",
     },
     "stateful": {
       type: "boolean",

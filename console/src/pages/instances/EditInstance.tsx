@@ -57,7 +57,7 @@ export default function EditInstance({ item, onClose }: { item: Instance; onClos
         label="Ports"
         as={PORT_PAIRS}
         optional
-        placeholder="8080:80, 8443:443"
+        placeholder="8080:80, 53:53/udp"
         hint="The worker's port, then the instance's."
       />
       <AccessFields />

@@ -44,7 +44,12 @@ export function addressesOf({ address, status }: Instance): string[] {
 }
 
 export function portsOf({ ports }: Instance): string {
-  return ports.map((port) => `${port.outside} → ${port.inside}`).join(", ");
+  return ports
+    .map(
+      ({ outside, inside, protocol }) =>
+        `${outside} → ${inside}${protocol === "udp" ? " (UDP)" : ""}`,
+    )
+    .join(", ");
 }
 
 /** Lists the changed settings that need a restart; empty if there are none. */

@@ -9,6 +9,12 @@ test("sizes are binary, and empty ones are left to the server", () => {
   expect([" ", "0", "20"].map(DISK.parse)).toEqual([null, 0, 20 * 2 ** 30]);
 });
 
+test("a port is TCP unless it says udp", () => {
+  const ports = PORT_PAIRS.parse("53:53/tcp, 53:5353/udp 80:80");
+  expect(ports.map(({ protocol }) => protocol)).toEqual(["tcp", "udp", "tcp"]);
+  expect(PORT_PAIRS.format(ports)).toBe("53:53, 53:5353/udp, 80:80");
+});
+
 test("invalid text is recognised", () => {
   const values = [
     THOUSANDTHS.parse("-1"),

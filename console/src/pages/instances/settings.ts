@@ -15,14 +15,27 @@ export const DISK: typeof SIZE = {
   format: (size) => SIZE.format(size || null),
 };
 
-export const PORT_PAIRS: Codec<Readonly<Instance["ports"]>> = {
-  format: (ports) => ports.map(({ outside, inside }) => `${outside}:${inside}`).join(", "),
+/** Published ports as Docker writes them. TCP is the default. */
+export const PORT_PAIRS: Codec<
+  readonly { outside: number; inside: number; protocol?: "tcp" | "udp" }[]
+> = {
+  format: (ports) =>
+    ports
+      .map(
+        ({ outside, inside, protocol }) =>
+          `${outside}:${inside}${protocol === "udp" ? "/udp" : ""}`,
+      )
+      .join(", "),
   parse: (text) =>
     listOf(", ")
       .parse(text.replace(/\s*:\s*/g, ":"))
       .map((pair) => {
-        const [outside = "", ...inside] = pair.split(":");
-        return { outside: parsePort(outside) ?? NaN, inside: parsePort(inside.join(":")) ?? NaN };
+        const [outside = "", ...inside] = pair.replace(/\/(tcp|udp)$/, "").split(":");
+        return {
+          outside: parsePort(outside) ?? NaN,
+          inside: parsePort(inside.join(":")) ?? NaN,
+          protocol: pair.endsWith("/udp") ? "udp" : "tcp",
+        };
       }),
-  error: "Pairs such as 8080:80, with numbers from 1 to 65535.",
+  error: "Pairs such as 8080:80 or 53:53/udp, with numbers from 1 to 65535.",
 };

@@ -3,6 +3,7 @@ package dev.covey.e2e.bench;
 import dev.covey.master.guests.scheduler.CandidateNode;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.Scheduler;
+import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.guests.InstanceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ final class SchedulerBench {
                 500 + kind * 100,
                 GIBIBYTE + kind * (GIBIBYTE / 4),
                 10 * GIBIBYTE,
-                kind == 0 ? Set.of(8_000 + number / 10 % 50) : Set.of(),
+                kind == 0 ? Set.of(new ClaimedItem.Port(8_000 + number / 10 % 50, false)) : Set.of(),
                 kind == 3,
                 false,
                 new InstanceSpec.Placement("", zone, apart, ""),

@@ -69,6 +69,11 @@ final class ClaimPairsTest {
                             "cluster 'NAME'",
                             ELASTIC + "'port': ITEM}",
                             "PATCH /v1/clusters/NAME/ID {'port': ITEM}"),
+                    new Way(
+                            "host port",
+                            "cluster 'NAME'",
+                            ELASTIC + "'maxSize': 1, 'hostPorts': [{'outside': ITEM, 'inside': 80}]}",
+                            "PATCH /v1/clusters/NAME/ID {'hostPorts': [{'outside': ITEM, 'inside': 80}]}"),
                     panel("'https://NAME.example.org:ITEM/sub'"),
                     new Way(
                             "subscriptions",

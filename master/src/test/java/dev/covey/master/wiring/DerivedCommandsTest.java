@@ -223,7 +223,7 @@ final class DerivedCommandsTest {
         covey("instance create blog --image web --cpu 0.5 --memory 256M --port 8080:80 --volume data:/data --no-wait");
         assertThat(lines("instance show blog"))
                 .startsWith("Name blog", "Type container")
-                .contains("Size 0.5 CPU, 256 MiB", "Ports 8080:80", "Volumes data at /data (1 GiB)");
+                .contains("Size 0.5 CPU, 256 MiB", "Ports 8080:80/tcp", "Volumes data at /data (1 GiB)");
         assertThat(lines("volume show data")).contains("Size 1 GiB", "Instance blog at /data");
         assertThat(lines("image show web")).startsWith("Name web", "Format root", "Size 1 B", "State ready");
         assertThat(lines("node show master-1").get(1)).startsWith("State Ready");
@@ -233,7 +233,7 @@ final class DerivedCommandsTest {
         }
         assertThat(Json.readTree(Json.utf8(covey("instance show blog -o json"))))
                 .isEqualTo(cluster.get("instances/blog"));
-        assertThat(lines("instance list")).endsWith("blog container Pending web 0.5 CPU, 256 MiB 8080:80");
+        assertThat(lines("instance list")).endsWith("blog container Pending web 0.5 CPU, 256 MiB 8080:80/tcp");
     }
 
     @Test

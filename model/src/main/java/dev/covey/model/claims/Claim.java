@@ -4,6 +4,7 @@ import dev.covey.model.Copyable;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.net.CidrBlock;
+import java.util.EnumSet;
 import java.util.Locale;
 
 /**
@@ -37,6 +38,11 @@ public record Claim(ClaimedItem item, String node, ClaimUse use, Owner owner, bo
         /** Claims a TCP port. */
         public Claim port(String node, int number, ClaimUse use) {
             return new Claim(new ClaimedItem.Port(number, false), node, use, this, false);
+        }
+
+        /** Claims a port of either protocol. */
+        public Claim port(String node, ClaimedItem.Port port, ClaimUse use) {
+            return new Claim(port, node, use, this, false);
         }
 
         /** Claims a UDP port. */
@@ -76,7 +82,9 @@ public record Claim(ClaimedItem item, String node, ClaimUse use, Owner owner, bo
             return false;
         }
         boolean bothBalance = use.isBalancer() && other.use.isBalancer();
-        if (owner.key.equals(other.owner.key) && (use == other.use || bothBalance)) {
+        // A cluster can hand a port of its load balancers over to its instance, and back.
+        boolean handedOver = EnumSet.of(use, other.use).equals(EnumSet.of(ClaimUse.BALANCER, ClaimUse.INSTANCE));
+        if (owner.key.equals(other.owner.key) && (use == other.use || bothBalance || handedOver)) {
             return false;
         }
         // Any worker may have to load-balance any cluster, so two clusters cannot have the same port at all.

@@ -10,9 +10,12 @@ import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.SharedPorts;
 import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.net.CidrBlock;
 import dev.covey.model.net.HostPort;
 import dev.covey.model.net.VirtualIp;
@@ -167,6 +170,11 @@ public record ElasticSpec(
                 "cannot be set in a cloud or for a cluster that serves a VPN route.");
     }
 
+    /** Returns the ports that its one instance publishes on its worker. */
+    public List<PublishedPort> hostPorts() {
+        return member.onWorker().map(each -> each.options().hostPorts()).orElse(List.of());
+    }
+
     /** Returns whether the instances are cloud servers rather than containers on workers. */
     public boolean runsInCloud() {
         return member.runsInCloud();
@@ -194,7 +202,7 @@ public record ElasticSpec(
         return jobs.job() ? 0 : scale.minSize();
     }
 
-    /** Returns what the cluster's load balancers and its bastion use on workers. */
+    /** Returns what the cluster's load balancers, its host ports and its bastion use on workers. */
     Stream<Claim> claims(Claim.Owner owner, boolean hasDomains, ResourceLookup others) {
         if (!runsApplication()) {
             return Stream.empty();
@@ -205,15 +213,35 @@ public record ElasticSpec(
         Stream<Claim> ssh = bastion.stream()
                 .flatMap(each -> each.identity().map(BastionIdentity::port).stream())
                 .map(port -> owner.part("the bastion of").port("", port, ClaimUse.INSTANCE));
+        Stream<Claim> direct = Stream.concat(ssh, hostPortClaims(owner, others));
         if (!usesWorkerBalancers()) {
-            return ssh;
+            return direct;
         }
         return Stream.of(
                         LoadBalancerSpec.wantedClaims(
                                 shared, owner, listener.exclusivePorts(shared, hasDomains), others),
                         address,
-                        ssh)
+                        direct)
                 .flatMap(claims -> claims);
+    }
+
+    /** A stateful member stays on its worker, so the next version needs its ports there. */
+    private Stream<Claim> hostPortClaims(Claim.Owner owner, ResourceLookup others) {
+        if (hostPorts().isEmpty()) {
+            return Stream.empty();
+        }
+        String worker = others.list(GuestKinds.INSTANCE).stream()
+                .filter(each -> each.spec().updatesInPlace()
+                        && each.spec()
+                                .owner()
+                                .orElseThrow()
+                                .cluster()
+                                .equals(owner.key().id()))
+                .flatMap(each -> each.status().stream())
+                .map(InstanceStatus::node)
+                .findFirst()
+                .orElse("");
+        return member.onWorker().orElseThrow().hostPortClaims(owner, worker);
     }
 
     /** Returns the settings that a roll-out has unless it is given its own. */

@@ -2,13 +2,14 @@ package dev.covey.model.guests;
 
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Setting;
 import dev.covey.model.guests.storage.VolumeMount;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The settings that only a standalone instance on a worker has.
+ * The settings that only an instance on a worker has.
  *
  * @param size its own size, which takes the place of a flavor
  * @param shutdownSeconds how long it may take to shut down before it is killed; 0 for the default
@@ -16,6 +17,7 @@ import java.util.Set;
  * @param bootDelaySeconds how long instances with a higher boot order wait after its start
  * @param sshKey one line of {@code authorized_keys}, in addition to the keypair; empty for none
  * @param machine present for a virtual machine
+ * @param hostPorts the ports that the member of a stateful cluster publishes for clients, without a load balancer
  */
 @Copyable
 public record InstanceOptions(
@@ -26,12 +28,13 @@ public record InstanceOptions(
         int bootDelaySeconds,
         List<VolumeMount> volumes,
         String sshKey,
-        Optional<MachineSettings> machine)
+        Optional<MachineSettings> machine,
+        @Setting(byDefault = "[]") List<PublishedPort> hostPorts)
         implements InstanceOptionsBuilder.With {
 
     /** The options of an instance that sets none. */
-    public static final InstanceOptions DEFAULT =
-            new InstanceOptions(Optional.empty(), RestartPolicy.ALWAYS, 0, 0, 0, List.of(), "", Optional.empty());
+    public static final InstanceOptions DEFAULT = new InstanceOptions(
+            Optional.empty(), RestartPolicy.ALWAYS, 0, 0, 0, List.of(), "", Optional.empty(), List.of());
 
     /** The upper bound of the shutdown timeout and the boot delay. */
     public static final int MAX_SECONDS = 3600;
@@ -52,6 +55,7 @@ public record InstanceOptions(
         FieldChecks.range("shutdownSeconds", shutdownSeconds, 0, MAX_SECONDS);
         FieldChecks.range("bootOrder", bootOrder, 0, MAX_BOOT_ORDER);
         FieldChecks.range("bootDelaySeconds", bootDelaySeconds, 0, MAX_SECONDS);
+        hostPorts = PublishedPort.checked("hostPorts", hostPorts);
         volumes = List.copyOf(volumes);
         FieldChecks.maxCount("volumes", volumes.size(), MAX_VOLUMES);
         List<String> paths = volumes.stream()

@@ -43,7 +43,6 @@ public record WorkerInstanceSpec(
 
     static final int MAX_TEXT_LENGTH = 4096;
     private static final int MAX_ENTRIES = 64;
-    private static final int MAX_PORTS = 32;
 
     /** Creates an instance with the default options. */
     public WorkerInstanceSpec(
@@ -109,12 +108,7 @@ public record WorkerInstanceSpec(
                     "secrets",
                     "cannot set %s, which the environment also sets. Remove one of them.".formatted(secret.target()));
         }
-        ports = List.copyOf(ports);
-        FieldChecks.maxCount("ports", ports.size(), MAX_PORTS);
-        FieldChecks.require(
-                ports.stream().map(PublishedPort::outside).distinct().count() == ports.size(),
-                "ports",
-                "cannot use a worker port twice.");
+        ports = PublishedPort.checked("ports", ports);
     }
 
     @Override
@@ -157,7 +151,7 @@ public record WorkerInstanceSpec(
                 InstanceClass.KEEP,
                 Optional.of(cluster),
                 setting.at(address),
-                options);
+                options.withHostPorts(List.of()));
     }
 
     @Override
@@ -173,17 +167,34 @@ public record WorkerInstanceSpec(
                 .build();
     }
 
+    /** Returns every port that it takes on its worker. A member's {@link #ports} are only for its load balancers. */
+    public List<PublishedPort> allPorts() {
+        return Stream.concat(ports.stream(), options.hostPorts().stream()).toList();
+    }
+
+    /** Host ports belong to the member's cluster, which claims them before the member gets them. */
     @Override
     public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
-
         String worker = self.status()
                 .map(status -> ((InstanceStatus) status).node())
                 .filter(node -> !node.isEmpty())
                 .orElse(placement.node());
         ClaimUse use = running ? ClaimUse.INSTANCE : ClaimUse.STOPPED_INSTANCE;
-        return ports.stream()
+        Stream<Claim> own = ports.stream()
                 .map(port ->
-                        Claim.Owner.of(self).port(worker, port.outside(), use).waiting(!running));
+                        Claim.Owner.of(self).port(worker, port.onWorker(), use).waiting(!running));
+        if (options.hostPorts().isEmpty()) {
+            return own;
+        }
+        Claim.Owner holder = owner.flatMap(each -> others.get(CoreKinds.CLUSTER, each.cluster()))
+                .map(Claim.Owner::of)
+                .orElseGet(() -> Claim.Owner.of(self));
+        return Stream.concat(own, hostPortClaims(holder, worker));
+    }
+
+    /** Returns the claims on its host ports, for a worker or for none yet. */
+    public Stream<Claim> hostPortClaims(Claim.Owner cluster, String worker) {
+        return options.hostPorts().stream().map(port -> cluster.port(worker, port.onWorker(), ClaimUse.INSTANCE));
     }
 
     /** Returns whether the volume with this id is attached to it. */

@@ -95,6 +95,7 @@ final class NftablesScript {
             chain("closing", """
                     type filter hook forward priority 9; policy accept;
                     ct state new ct status dnat meta l4proto tcp ct original proto-dst @closing drop
+                    ct state new ct status dnat meta l4proto udp ct original proto-dst @closing drop
                     """);
         }
         return this;

@@ -62,12 +62,12 @@ record ContainerEndpoint(
         return docker.request("GET", "/containers/%s/json".formatted(container)).json();
     }
 
-    /** Asks the engine for each published TCP port. */
+    /** Asks the engine for each published port. */
     List<PortForwardRules.Forward> allPublished(DockerConnection docker) throws IOException {
         List<PortForwardRules.Forward> all = new ArrayList<>();
         for (var port : inspect(docker).at("/NetworkSettings/Ports").properties()) {
-            if (port.getKey().endsWith("/tcp")) {
-                int inside = Integer.parseInt(port.getKey().replace("/tcp", ""));
+            if (port.getKey().matches("[0-9]+/(tcp|udp)")) {
+                int inside = Integer.parseInt(port.getKey().replaceFirst("/.*", ""));
                 port.getValue()
                         .forEach(binding -> all.add(new PortForwardRules.Forward(
                                 binding.path("HostPort").asInt(0), address, inside)));

@@ -6,6 +6,7 @@ import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.guests.network.PublishedPorts;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;
@@ -337,16 +338,7 @@ public final class DockerEngine implements InstanceEngine {
         instance.getEnvironmentList().forEach(container.putArray("Env")::add);
         ObjectNode host = ContainerLimits.of(instance);
         container.set("HostConfig", host);
-        ObjectNode exposed = container.putObject("ExposedPorts");
-        ObjectNode bindings = host.putObject("PortBindings");
-        for (var port : instance.getPortsList()) {
-            String inside = port.getInside() + "/tcp";
-            exposed.putObject(inside);
-            bindings.withArrayProperty(inside)
-                    .addObject()
-                    .put("HostIp", "")
-                    .put("HostPort", String.valueOf(port.getOutside()));
-        }
+        DockerNetworks.publish(instance, container);
         ArrayNode binds = host.putArray("Binds");
         if (instance.hasNetwork()) {
             networks.attach(docker, instance.getNetwork(), container);
@@ -494,6 +486,7 @@ public final class DockerEngine implements InstanceEngine {
                                     docker.container("POST", instance.getId(), "/start")::send);
                 }
                 networks.pinMacAddresses(docker, instance.getId());
+                PublishedPorts.resetUdpFlows(programs, instance.getPortsList());
             } catch (EngineRequest.Refused e) {
                 e.rethrowUnless(304); // already running
             } finally {

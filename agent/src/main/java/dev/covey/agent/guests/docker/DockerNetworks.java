@@ -1,14 +1,16 @@
 package dev.covey.agent.guests.docker;
 
-import dev.covey.agent.guests.network.DnsmasqProcess;
 import dev.covey.agent.guests.network.BridgeGateway;
+import dev.covey.agent.guests.network.DnsmasqProcess;
 import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.guests.network.PublishedPorts;
 import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.guests.PrivateSubnet;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.NetworkAttachmentItem;
+import dev.covey.wire.v1.PortItem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
@@ -29,6 +31,20 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     private static final String MTU = "1420";
 
     private static final String PODMAN_CREATE = "/v4.0.0/libpod/networks/create";
+
+    /** Configures the published ports of a new container. */
+    static void publish(InstanceItem instance, ObjectNode container) {
+        ObjectNode exposed = container.putObject("ExposedPorts");
+        ObjectNode bindings = container.withObjectProperty("HostConfig").putObject("PortBindings");
+        for (PortItem port : instance.getPortsList()) {
+            String inside = port.getInside() + "/" + PublishedPorts.protocol(port);
+            exposed.putObject(inside);
+            bindings.withArrayProperty(inside)
+                    .addObject()
+                    .put("HostIp", "")
+                    .put("HostPort", String.valueOf(port.getOutside()));
+        }
+    }
 
     /** Configures a new container to join a network, creating the network if necessary. */
     void attach(DockerConnection docker, NetworkAttachmentItem attachment, ObjectNode container) throws IOException {
@@ -106,7 +122,10 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
         if (docker.isPodman()) {
             ObjectNode network = podmanBridge(name);
             network.putObject("options").put("mtu", MTU);
-            network.putArray("subnets").addObject().put("subnet", range.toString()).put("gateway", range.gateway());
+            network.putArray("subnets")
+                    .addObject()
+                    .put("subnet", range.toString())
+                    .put("gateway", range.gateway());
             docker.request("POST", PODMAN_CREATE).body(network).send();
             return name;
         }

@@ -26,7 +26,7 @@ record PortForwardRules(List<Rule> rules) {
     private static final Pattern TARGET = Pattern.compile("(?:dnat(?: ip)? to|--to-destination) ([\\d.]+):(\\d{1,5})");
 
     /**
-     * One forwarded TCP port, or the first of a range.
+     * One forwarded TCP or UDP port, or the first of a range.
      *
      * @param outside the worker's port
      * @param address the container's IPv4 address
@@ -44,7 +44,10 @@ record PortForwardRules(List<Rule> rules) {
         Optional<Forward> forward() {
             Matcher ports = PORTS.matcher(text);
             Matcher target = TARGET.matcher(text);
-            return ENGINE_CHAIN.matcher(chain).matches() && text.contains("tcp ") && ports.find() && target.find()
+            return ENGINE_CHAIN.matcher(chain).matches()
+                            && (text.contains("tcp ") || text.contains("udp "))
+                            && ports.find()
+                            && target.find()
                     ? Optional.of(new Forward(
                             Integer.parseInt(ports.group(1)), target.group(1), Integer.parseInt(target.group(2))))
                     : Optional.empty();

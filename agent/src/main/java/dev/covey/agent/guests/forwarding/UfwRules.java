@@ -20,7 +20,7 @@ final class UfwRules {
      */
     private static final Pattern RULE = Pattern.compile(
             "(?<source>-s \\S+ )?(?:-d (?<destination>\\S+) )?(?<device>-i \\S+ )?"
-                    + "(?:-p tcp )?(?<ports>(?:-m (?:tcp|multiport) (?:--[sd]ports? \\S+ )+)*)"
+                    + "(?:-p (?<protocol>tcp|udp) )?(?<ports>(?:-m (?:tcp|udp|multiport) (?:--[sd]ports? \\S+ )+)*)"
                     + "(?:-m comment --comment (?:\"[^\"]*\"|\\S+) )?-j (?<target>ACCEPT|DROP|REJECT|ufw-user-limit-accept)(?: .*)?");
 
     private static final Pattern DESTINATION_PORTS = Pattern.compile("--dports? (\\S+)");
@@ -33,21 +33,24 @@ final class UfwRules {
         return iptables.contains("-A ufw-before-input -j ufw-user-input");
     }
 
-    /** Returns the rules, in ufw's order and without their chain. Only TCP ports are published. */
+    /** Returns the rules, in ufw's order and without their chain. */
     static List<String> forPublishedPorts(List<String> iptables) {
         return iptables.stream()
                 .filter(rule -> rule.startsWith(USER_CHAIN))
                 .map(rule -> RULE.matcher(rule.substring(USER_CHAIN.length())))
                 .filter(Matcher::matches)
-                .flatMap(UfwRules::translate)
+                .flatMap(rule -> Stream.of("tcp", "udp")
+                        .filter(protocol ->
+                                protocol.equals(Objects.requireNonNullElse(rule.group("protocol"), protocol)))
+                        .flatMap(protocol -> translate(rule, protocol)))
                 .toList();
     }
 
-    private static Stream<String> translate(Matcher rule) {
+    private static Stream<String> translate(Matcher rule, String protocol) {
         String ports = rule.group("ports");
         String common = Objects.requireNonNullElse(rule.group("source"), "")
                 + Objects.requireNonNullElse(rule.group("device"), "")
-                + "-p tcp "
+                + "-p %s ".formatted(protocol)
                 + first(SOURCE_PORTS, ports)
                         .map(list -> "-m multiport --sports %s ".formatted(list))
                         .orElse("")

@@ -139,6 +139,7 @@ public final class MemberPortGuard implements StepLoop.Step {
                 .map(Item::getInstance)
                 .filter(instance -> instance.getVersion() > 0)
                 .flatMap(instance -> instance.getPortsList().stream())
+                .filter(port -> !port.getUdp())
                 .map(PortItem::getOutside)
                 .sorted()
                 .toList();

@@ -1,22 +1,19 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.network.DnsmasqProcess;
+import dev.covey.agent.guests.network.PublishedPorts;
 import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.hoststate.KernelSettings;
 import dev.covey.agent.platform.hoststate.NetworkDevice;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
-import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.wire.v1.PortItem;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -46,7 +43,7 @@ final class GuestNetwork {
     private final Map<String, ResourceKeeper> cards = new HashMap<>();
 
     /** The ports that this agent has found free and has published. */
-    private Set<Integer> published = Set.of();
+    private Set<PortItem> published = Set.of();
 
     GuestNetwork(QemuHost host, String instance) {
         this.host = host;
@@ -126,12 +123,16 @@ final class GuestNetwork {
         }
         proxyArp.apply(new KernelSettings(KernelSettings.Setting.proxyArp(firstDevice())));
         List<PortItem> taken = ports.stream()
-                .filter(port -> !published.contains(port.getOutside()) && !isFree(port))
+                .filter(port -> !published.contains(port) && !PublishedPorts.isFree(port))
                 .toList();
         List<PortItem> usable =
                 ports.stream().filter(port -> !taken.contains(port)).toList();
         table.apply(rules(address, usable));
-        published = usable.stream().map(PortItem::getOutside).collect(Collectors.toSet());
+        if (!published.equals(Set.copyOf(usable))) {
+            PublishedPorts.resetUdpFlows(programs, published);
+            PublishedPorts.resetUdpFlows(programs, usable);
+            published = Set.copyOf(usable);
+        }
         dnsmasq.serve(host.names().entries(address.network()), dnsmasqOptions(address));
         requireFree(taken);
     }
@@ -139,24 +140,17 @@ final class GuestNetwork {
     /** Address translation would silently take a port away from the program that listens on it. */
     static void requireFree(List<PortItem> ports) throws IOException {
         for (PortItem port : ports) {
-            if (!isFree(port)) {
+            if (!PublishedPorts.isFree(port)) {
                 throw new IOException("Another program on this worker uses port %d.".formatted(port.getOutside()));
             }
         }
     }
 
-    private static boolean isFree(PortItem port) {
-        try (ServerSocket _ = new ServerSocket(port.getOutside())) {
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     private String rules(GuestAddress address, List<PortItem> ports) throws IOException {
         String forwards = ports.stream()
-                .map(port -> "ip daddr != 127.0.0.0/8 fib daddr type local tcp dport %d dnat ip to %s:%d\n"
-                        .formatted(port.getOutside(), address.address(), port.getInside()))
+                .map(port -> "ip daddr != 127.0.0.0/8 fib daddr type local %s dport %d dnat ip to %s:%d\n"
+                        .formatted(
+                                PublishedPorts.protocol(port), port.getOutside(), address.address(), port.getInside()))
                 .collect(Collectors.joining());
         // A guest without a network is alone in its range.
         String neighbours = address.network().isEmpty() ? address.address() : address.range();

@@ -9,12 +9,15 @@ import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.HostUsageReport;
+import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.PortItem;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -80,8 +83,7 @@ public final class HostUsageMonitor implements StepLoop.Step {
         Map<Integer, String> found = new HashMap<>();
         desired.withPrefix("instance/").items().values().stream()
                 .map(Item::getInstance)
-                .forEach(instance ->
-                        instance.getPortsList().forEach(port -> found.put(port.getOutside(), instance.getId())));
+                .forEach(instance -> tcpPorts(instance).forEach(port -> found.put(port, instance.getId())));
         publishers = found;
     }
 
@@ -94,7 +96,11 @@ public final class HostUsageMonitor implements StepLoop.Step {
                         balancer.getTlsPort(),
                         balancer.getSite().getHttpPort(),
                         balancer.getSite().getTlsPort()),
-                item.getInstance().getPortsList().stream().map(PortItem::getOutside));
+                tcpPorts(item.getInstance()));
+    }
+
+    private static Stream<Integer> tcpPorts(InstanceItem instance) {
+        return instance.getPortsList().stream().filter(port -> !port.getUdp()).map(PortItem::getOutside);
     }
 
     @Override
@@ -117,14 +123,22 @@ public final class HostUsageMonitor implements StepLoop.Step {
         return INTERVAL;
     }
 
-    /** Nothing of Covey's is reached at a loopback or link-local address, so a listener there causes no conflict. */
-    private static Map<Long, InetSocketAddress> listeners() {
+    /**
+     * Nothing of Covey's is reached at a loopback or link-local address, so a listener there causes no conflict. One on
+     * the bridge of a private network is Covey's own name server.
+     */
+    private Map<Long, InetSocketAddress> listeners() {
         try {
             Map<Long, InetSocketAddress> all = new SocketDiag().listeners();
             all.values()
                     .removeIf(at -> at.getPort() >= FIRST_EPHEMERAL_PORT
                             || at.getAddress().isLoopbackAddress()
                             || at.getAddress().isLinkLocalAddress());
+            for (NetworkInterface device : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+                if (isOwnDevice.test(device.getName())) {
+                    all.values().removeIf(at -> device.inetAddresses().anyMatch(at.getAddress()::equals));
+                }
+            }
             return all;
         } catch (IOException e) {
             LOG.debug("cannot list the listening sockets", e);

@@ -15,6 +15,7 @@ final class PortForwardRulesTest {
             -A PREROUTING -p tcp -m tcp --dport 25 -j DNAT --to-destination 10.89.0.2:25
             -A DOCKER ! -i cvy-1 -p tcp -m tcp --dport 8080 -j DNAT --to-destination 172.18.0.2:80
             -A DOCKER ! -i cvy-1 -p udp -m udp --dport 53 -j DNAT --to-destination 172.18.0.2:53
+            -A DOCKER ! -i cvy-1 -p sctp -m sctp --dport 54 -j DNAT --to-destination 172.18.0.2:54
             -A NETAVARK-HOSTPORT-DNAT -p tcp -m tcp --dport 90:91 -m comment --comment "dnat name: a" -j NETAVARK-DN-A
             -A NETAVARK-DN-A -p tcp -m tcp --dport 90:91 -j DNAT --to-destination 10.89.0.2:80-81/90
             -A NETAVARK-DN-A -p tcp -m tcp --dport 99 -j DNAT --to-destination 10.89.0.3:80
@@ -39,6 +40,7 @@ final class PortForwardRulesTest {
         assertThat(rules.rules().stream().flatMap(rule -> rule.forward().stream()))
                 .containsExactly(
                         new PortForwardRules.Forward(8080, "172.18.0.2", 80),
+                        new PortForwardRules.Forward(53, "172.18.0.2", 53),
                         new PortForwardRules.Forward(90, "10.89.0.2", 80),
                         new PortForwardRules.Forward(99, "10.89.0.3", 80));
     }

@@ -13,9 +13,10 @@ final class UfwRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             -p tcp -m tcp --dport 8080 -j ACCEPT | -p tcp DNAT --ctorigdstport 8080 -j ACCEPT
-            -p udp -m udp --dport 8080 -j ACCEPT |
-            -s 10.0.0.0/8 -j ACCEPT | -s 10.0.0.0/8 -p tcp DNAT -j ACCEPT
-            -i eth1 -j DROP | -i eth1 -p tcp DNAT -j DROP
+            -p udp -m udp --dport 8080 -j ACCEPT | -p udp DNAT --ctorigdstport 8080 -j ACCEPT
+            -p esp -j ACCEPT |
+            -s 10.0.0.0/8 -j ACCEPT | -s 10.0.0.0/8 -p tcp DNAT -j ACCEPT;-s 10.0.0.0/8 -p udp DNAT -j ACCEPT
+            -i eth1 -j DROP | -i eth1 -p tcp DNAT -j DROP;-i eth1 -p udp DNAT -j DROP
             -d 1.2.3.4/32 -p tcp -m tcp --dport 80 -j DROP \
                 | -p tcp DNAT --ctorigdst 1.2.3.4/32 --ctorigdstport 80 -j DROP
             -p tcp -m tcp --dport 80 -j REJECT --reject-with tcp-reset | -p tcp DNAT --ctorigdstport 80 -j REJECT

@@ -5,6 +5,7 @@ import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.SettingOptions;
 import dev.covey.cli.command.guests.MountArguments;
+import dev.covey.cli.command.guests.PortArguments;
 import dev.covey.cli.command.guests.SecretOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,15 @@ final class ElasticOptions {
     @Nullable
     List<String> volumes;
 
+    @ApiField({"hostPorts", "ports.inside", "ports.outside"})
+    @Option(
+            names = "--host-port",
+            paramLabel = PortArguments.LABEL,
+            description =
+                    "Publish port IN as port OUT on the instance's worker, which makes the cluster stateful. Replaces all host ports; '' for none.")
+    @Nullable
+    List<String> hostPorts;
+
     @ApiField("labels")
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label to set; KEY- removes one. Repeatable.")
     List<String> labels = new ArrayList<>();
@@ -69,6 +79,11 @@ final class ElasticOptions {
         if (volumes != null) {
             body.volumes(MountArguments.parse(global, volumes).stream()
                     .map(mount -> Api.UpdateClusterRequest.Volume.of(mount.json()))
+                    .toList());
+        }
+        if (hostPorts != null) {
+            body.hostPorts(PortArguments.parse("--host-port", hostPorts).stream()
+                    .map(port -> Api.UpdateClusterRequest.HostPort.of(port.json()))
                     .toList());
         }
         return body;

@@ -9,7 +9,6 @@ import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.command.WriteHook;
-import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ public abstract class InstanceWrites implements WriteHook {
     @ApiField({"ports", "ports.inside", "ports.outside"})
     @Option(
             names = "--port",
-            paramLabel = "OUT:IN",
+            paramLabel = PortArguments.LABEL,
             description = "Publish port IN as port OUT on the worker. Replaces all ports; '' for none.")
     @Nullable
     List<String> ports;
@@ -165,10 +164,7 @@ public abstract class InstanceWrites implements WriteHook {
     public void complete(GlobalOptions options, ObjectNode fields) {
         Api.UpdateInstanceRequest body = Api.UpdateInstanceRequest.of(fields);
         if (ports != null) {
-            body.ports(ports.stream()
-                    .filter(text -> !text.isEmpty())
-                    .map(InstanceWrites::port)
-                    .toList());
+            body.ports(PortArguments.parse("--port", ports));
         }
         body.sshKey(sshKey == null ? null : publicKey(sshKey));
         environment.forEach((name, value) -> body.editEnvironment().put(name, value));
@@ -201,16 +197,5 @@ public abstract class InstanceWrites implements WriteHook {
             throw new CliException(ExitCode.USAGE, "--ssh-key is a private key. Use its .pub file.");
         }
         return key;
-    }
-
-    private static Api.UpdateInstanceRequest.Port port(String text) {
-        if (!text.matches("[0-9]{1,5}:[0-9]{1,5}")) {
-            throw new CliException(
-                    ExitCode.USAGE, "--port must look like 8080:80, not '%s'.".formatted(CellFormatter.quoted(text)));
-        }
-        int colon = text.indexOf(':');
-        return new Api.UpdateInstanceRequest.Port()
-                .outside(Integer.parseInt(text.substring(0, colon)))
-                .inside(Integer.parseInt(text.substring(colon + 1)));
     }
 }

@@ -11,6 +11,7 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.MemberPortGroup;
@@ -53,7 +54,8 @@ public record MemberPortPlanner(Resources resources) {
                     .map(owner -> members.computeIfAbsent(node, _ -> new TreeMap<>())
                             .computeIfAbsent(owner.cluster(), _ -> new TreeSet<>()))
                     .orElse(others);
-            instance.spec().ports().forEach(port -> ports.add(port.outside()));
+            ports.addAll(tcpPorts(instance.spec().ports()));
+            others.addAll(tcpPorts(instance.spec().options().hostPorts()));
         }
         MemberPortsItem shared = shared(members, published.values());
         Map<String, MemberPortsItem> items = new TreeMap<>();
@@ -66,6 +68,13 @@ public record MemberPortPlanner(Resources resources) {
             items.put(node, item.build());
         });
         return items;
+    }
+
+    private static List<Integer> tcpPorts(List<PublishedPort> ports) {
+        return ports.stream()
+                .filter(port -> !port.usesUdp())
+                .map(PublishedPort::outside)
+                .toList();
     }
 
     private List<Resource<WorkerInstanceSpec, InstanceStatus>> placed() {

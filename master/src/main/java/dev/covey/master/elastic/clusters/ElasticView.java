@@ -32,6 +32,7 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.HealthCommand;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.storage.PulledImage;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ import java.util.function.Predicate;
  * @param version The version that new instances get.
  * @param versions The kept versions, newest first.
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
+ * @param hostPorts The ports that its one instance publishes on its worker.
  * @param stateful Whether its one instance keeps its data, and is updated in place.
  * @param runs The latest runs of commands, newest first.
  * @param nextRunAt When a job's schedule is next due.
@@ -79,6 +81,7 @@ public record ElasticView(
         @FlattenedFields JobPolicy jobs,
         @FlattenedFields HealthCommand health,
         List<GuestView.MountView> volumes,
+        List<PublishedPort> hostPorts,
         boolean stateful,
         String together,
         List<String> aliases,
@@ -112,6 +115,7 @@ public record ElasticView(
     /**
      * One instance of the cluster.
      *
+     * @param nodeAddress The public address of its worker, at which the cluster's host ports are reached.
      * @param current Whether it runs the cluster's current version.
      * @param address Address in its private network; empty if it has none.
      */
@@ -122,6 +126,7 @@ public record ElasticView(
             boolean current,
             String node,
             String nodeName,
+            String nodeAddress,
             InstanceStatus.State state,
             String why,
             boolean healthy,
@@ -188,6 +193,7 @@ public record ElasticView(
                 spec.jobs(),
                 settings.template().health(),
                 GuestView.MountView.of(spec.member(), context.resources()),
+                spec.hostPorts(),
                 spec.stateful(),
                 settings.template().together(),
                 spec.aliases(),
@@ -263,6 +269,7 @@ public record ElasticView(
                 version == spec.version(),
                 status.node(),
                 view.status().nodeName(),
+                addressOf(status.node(), context),
                 status.state(),
                 status.why().isEmpty() ? FailedChecks.why(context.resources(), instance) : status.why(),
                 seen != null && seen.presence() == ElasticState.Presence.HEALTHY,

@@ -90,7 +90,12 @@ public record RollBackElasticCluster(
         });
         // An earlier version must not hide the data of today.
         patch.remove(List.of("volumes", "stateful", "together"));
-        if (current.listener().port() == 0 || target.instancePort() == 0) {
+        // Host ports belong to a version, and may have taken the place of the load balancers' port.
+        boolean otherHostPorts = !patch.path("hostPorts")
+                .equals(Json.tree(InstanceTemplate.of(current)).path("hostPorts"));
+        if (otherHostPorts && (current.listener().port() == 0 || target.port() == 0)) {
+            patch.put("port", target.port());
+        } else if (current.listener().port() == 0 || target.instancePort() == 0) {
             patch.remove("instancePort");
         }
         patch.putObject(RolloutOverride.FIELD).put("mode", "rolling");

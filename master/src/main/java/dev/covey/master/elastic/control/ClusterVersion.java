@@ -1,6 +1,7 @@
 package dev.covey.master.elastic.control;
 
 import dev.covey.model.Copyable;
+import dev.covey.model.Setting;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param member the template without its secrets, whose old values must not outlive their use (decision 53)
  * @param secrets the ids of its secrets, by variable or path
+ * @param port the last port of its load balancers; 0 for none
  * @param changes what differs from the last version that was healthy, such as "image"
  * @param rollbackTo the version that it repeats, if a user has rolled back
  * @param healthy whether all instances have had this version and been healthy
@@ -26,6 +28,7 @@ public record ClusterVersion(
         Instant createdAt,
         InstanceSpec member,
         Map<String, String> secrets,
+        @Setting(byDefault = "0") int port,
         int instancePort,
         List<String> changes,
         Optional<Integer> rollbackTo,
@@ -54,6 +57,7 @@ public record ClusterVersion(
                         .<InstanceSpec>map(container -> container.with(setting.withSecrets(List.of())))
                         .orElse(spec.member()),
                 setting.secrets().stream().collect(Collectors.toMap(SecretBinding::target, SecretBinding::secret)),
+                spec.listener().port(),
                 spec.listener().instancePort(),
                 changes,
                 spec.rollbackTo(),

@@ -256,10 +256,16 @@ final class ElasticReconciler {
         return before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message));
     }
 
-    /** A version without a port has no load balancer. */
+    /** A version without a port has no load balancer. One whose port the failed version has removed gets it back. */
     private ElasticSpec.ListenerSpec listenerOf(Version version) {
+        ElasticSpec.ListenerSpec listener = spec.listener();
+        Optional<ClusterVersion> kept = versions.find(version.number());
+        if (spec.runsApplication() && listener.port() == 0 && kept.isPresent()) {
+            return listener.withPort(kept.get().port())
+                    .withInstancePort(kept.get().instancePort());
+        }
         int port = instancePort(version);
-        return port == 0 ? spec.listener().withPort(0) : spec.listener().withInstancePort(port);
+        return port == 0 ? listener.withPort(0) : listener.withInstancePort(port);
     }
 
     /** Returns the port that a version's instances listen on. In a cloud, all versions have the same. */

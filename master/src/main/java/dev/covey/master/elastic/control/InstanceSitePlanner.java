@@ -83,7 +83,7 @@ public record InstanceSitePlanner(
                 .map(Resource::spec)
                 .map(worker -> from.map(worker::addressFrom).orElse(worker.address()));
         return instance.spec().ports().stream()
-                .filter(port -> port.inside() == inside)
+                .filter(port -> port.leadsTo(inside))
                 .limit(1)
                 .flatMap(port -> host.map(name -> new HostPort(name, port.outside())).stream())
                 .map(at -> new LoadBalancerSpec.Member(instance.id(), at, false))

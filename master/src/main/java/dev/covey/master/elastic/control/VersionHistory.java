@@ -10,6 +10,7 @@ import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public record VersionHistory(StoreView view, String cluster) {
                 spec, state.proven().map(proven -> changes(proven, spec)).orElse(List.of()), now));
         boolean healthy = state.hasProven(spec.version());
         ClusterVersion next = known.withHealthy(healthy)
+                .withPort(spec.listener().port())
                 .withFailure(known.failure().or(() -> failure).filter(_ -> !healthy));
         if (!stored.equals(Optional.of(next))) {
             String row = row(next.number());
@@ -69,7 +71,7 @@ public record VersionHistory(StoreView view, String cluster) {
     }
 
     private List<String> changes(ElasticState.Version before, ElasticSpec after) {
-        Map<String, Function<InstanceSpec, Object>> parts = Map.of(
+        Map<String, Function<InstanceSpec, Object>> parts = new HashMap<>(Map.of(
                 "image",
                 InstanceSpec::image,
                 "command",
@@ -91,7 +93,10 @@ public record VersionHistory(StoreView view, String cluster) {
                 "size",
                 member -> List.of(
                         member.flavor(),
-                        member.onWorker().flatMap(each -> each.options().size())));
+                        member.onWorker().flatMap(each -> each.options().size()))));
+        parts.put(
+                "host ports",
+                member -> member.onWorker().map(each -> each.options().hostPorts()));
         Stream<String> port = find(before.number())
                 .filter(old -> old.instancePort() != after.listener().instancePort())
                 .map(_ -> "port")

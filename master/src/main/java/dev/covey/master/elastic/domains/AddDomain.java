@@ -142,13 +142,14 @@ record AddDomain(
 
     private int port(Resource<InstanceSpec, InstanceStatus> instance) {
         List<Integer> published = instance.spec().ports().stream()
+                .filter(each -> !each.usesUdp())
                 .map(PublishedPort::inside)
                 .distinct()
                 .toList();
         if (published.isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_published",
-                    "Load balancers reach an instance through a published port, and '%s' has none."
+                    "Load balancers reach an instance through a published TCP port, and '%s' has none."
                                     .formatted(instance.name())
                             + " Add one, for example with 'covey instance update NAME --port 8080:80'.");
         }

@@ -59,7 +59,7 @@ public record DomainView(
         return Optional.of(spec.instance())
                 .filter(id -> !id.isEmpty())
                 .flatMap(id -> context.resources().get(GuestKinds.INSTANCE, id))
-                .filter(instance -> instance.spec().ports().stream().noneMatch(port -> port.inside() == spec.port()))
+                .filter(instance -> instance.spec().ports().stream().noneMatch(port -> port.leadsTo(spec.port())))
                 .map(_ -> "Its instance no longer publishes port %d.".formatted(spec.port()));
     }
 }

@@ -22,6 +22,7 @@ import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.resource.Resources;
@@ -238,11 +239,20 @@ public record ElasticSettings(
         FieldChecks.require(
                 scale.maxSize() == 1 || !(template.stateful() || jobs.job()),
                 "maxSize",
-                jobs.job() ? "must be 1 for a job." : "must be 1 for a stateful cluster, such as one with volumes.");
+                jobs.job()
+                        ? "must be 1 for a job."
+                        : "must be 1 for a stateful cluster, such as one with volumes or host ports.");
         FieldChecks.require(
                 listener.port() != 0 || servesVpn() || scale.metric() == ScalingPolicy.Metric.CPU,
                 "scaleBy",
                 "must be cpu for a cluster without a port.");
+        for (PublishedPort port : template.hostPorts()) {
+            FieldChecks.require(!jobs.job(), "hostPorts", "cannot be set for a job.");
+            FieldChecks.require(
+                    port.usesUdp() || port.outside() != listener.port(),
+                    "hostPorts",
+                    "cannot have port %d, on which the load balancers listen.".formatted(port.outside()));
+        }
         if (!jobs.cron().isEmpty()) {
             CronSchedule.check(jobs.cron());
         }

@@ -27,6 +27,7 @@ import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -45,6 +46,8 @@ import java.util.Optional;
  * @param zone Only workers of this zone run the instances; empty for any zone.
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
  * @param volumes The volumes to mount. They make the cluster stateful.
+ * @param hostPorts Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They
+ *     make the cluster stateful.
  * @param stateful Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and
  *     its image's VOLUME. A new cluster of one instance is stateful by default if its pulled image has a VOLUME.
  * @param together Affinity group: its instances share a worker.
@@ -74,6 +77,9 @@ public record InstanceTemplate(
         @Setting(byDefault = "[]", option = Setting.NO_OPTION)
         List<InstanceSettings.MountRequest> volumes,
 
+        @Setting(byDefault = "[]", option = Setting.NO_OPTION)
+        List<PublishedPort> hostPorts,
+
         @Setting(byDefault = "false") boolean stateful,
         @Setting(byDefault = "\"\"", label = "WORD") String together,
         @FlattenedFields HealthCommand health) {
@@ -81,13 +87,14 @@ public record InstanceTemplate(
     static final int SHUTDOWN_SECONDS = 10;
 
     public InstanceTemplate {
-        stateful |= !volumes.isEmpty();
+        stateful |= !volumes.isEmpty() || !hostPorts.isEmpty();
         FieldChecks.require(stateful || together.isEmpty(), "together", "can be set only for a stateful cluster.");
     }
 
     /** Refuses what only the containers of an application can have. */
     void requireNoContainerSettings(String reason) {
         launch.process().requireDefault(reason);
+        FieldChecks.require(hostPorts.isEmpty(), "hostPorts", reason);
         FieldChecks.require(!stateful, volumes.isEmpty() ? "stateful" : "volumes", reason);
         FieldChecks.require(health.equals(HealthCommand.DEFAULT), "healthCommand", reason);
     }
@@ -111,6 +118,7 @@ public record InstanceTemplate(
                         .map(mount -> new InstanceSettings.MountRequest(
                                 mount.volume(), Optional.of(mount.path()), Optional.of(mount.readOnly())))
                         .toList(),
+                spec.hostPorts(),
                 spec.stateful(),
                 member.onWorker().map(each -> each.placement().together()).orElse(""),
                 member.setting().health());
@@ -145,6 +153,7 @@ public record InstanceTemplate(
                         .withHealth(health),
                 InstanceOptions.DEFAULT
                         .withShutdownSeconds(shutdownSeconds)
+                        .withHostPorts(hostPorts)
                         .withSize(Optional.of(size).filter(_ -> flavorId.isEmpty())));
         if (InstanceShape.isMachine(resources, template)) {
             requireNoContainerSettings("cannot be set for virtual machines.");

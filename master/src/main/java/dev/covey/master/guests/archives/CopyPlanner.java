@@ -18,6 +18,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.guests.ContainerProcess;
@@ -114,13 +115,12 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
     }
 
     /** Returns the ports of a manifest that a new instance on the worker cannot have for a use. */
-    List<Integer> takenPorts(Resources resources, InstanceManifest manifest, ClaimUse use) {
+    List<ClaimedItem.Port> takenPorts(Resources resources, InstanceManifest manifest, ClaimUse use) {
         ClaimRegistry claims = ClaimRegistry.of(resources);
         var copy = new Claim.Owner(new Key(GuestKinds.INSTANCE, ""), "the copy");
         return manifest.ports().stream()
-                .map(PublishedPort::outside)
+                .map(PublishedPort::onWorker)
                 .filter(port -> !claims.isFree(copy.port(node, port, use).waiting(use == ClaimUse.STOPPED_INSTANCE)))
-                .sorted()
                 .toList();
     }
 

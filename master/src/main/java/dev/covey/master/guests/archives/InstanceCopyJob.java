@@ -7,6 +7,7 @@ import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Type;
 import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
@@ -163,17 +164,17 @@ public record InstanceCopyJob(
             job.log("The original used secrets that this cluster does not have."
                     + " Add others with 'covey instance update --secret'.");
         }
-        List<Integer> taken = planner.takenPorts(resources, manifest, ClaimUse.INSTANCE);
+        List<ClaimedItem.Port> taken = planner.takenPorts(resources, manifest, ClaimUse.INSTANCE);
         // A port that is in use must not make a restore fail.
-        List<Integer> dropped = planner.takenPorts(
+        List<ClaimedItem.Port> dropped = planner.takenPorts(
                 resources,
                 manifest,
                 planner.target().running().orElse(false) ? ClaimUse.INSTANCE : ClaimUse.STOPPED_INSTANCE);
-        dropped.forEach(port -> job.log("It does not publish port %d, which is in use.".formatted(port)));
+        dropped.forEach(port -> job.log("It does not publish port %s, which is in use.".formatted(port)));
         InstanceManifest usable = manifest.withoutPorts(dropped);
         boolean running = planner.target().running().orElse(taken.isEmpty());
         if (!taken.isEmpty() && !running) {
-            job.log("It does not start, because port %d is taken.".formatted(taken.getFirst())
+            job.log("It does not start, because port %s is taken.".formatted(taken.getFirst())
                     + " Choose another with 'covey instance update --port'.");
         }
         // An operator may upload any archive, but may not add a bridge.

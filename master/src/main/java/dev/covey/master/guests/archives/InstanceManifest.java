@@ -9,6 +9,7 @@ import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.guests.ContainerPrivileges;
 import dev.covey.model.guests.ContainerProcess;
 import dev.covey.model.guests.GuestKinds;
@@ -92,9 +93,10 @@ public record InstanceManifest(
     }
 
     /** Returns a copy that does not publish these ports of a worker. */
-    public InstanceManifest withoutPorts(List<Integer> outside) {
-        List<PublishedPort> kept =
-                ports.stream().filter(port -> !outside.contains(port.outside())).toList();
+    public InstanceManifest withoutPorts(List<ClaimedItem.Port> outside) {
+        List<PublishedPort> kept = ports.stream()
+                .filter(port -> !outside.contains(port.onWorker()))
+                .toList();
         return withPorts(kept);
     }
 
@@ -165,8 +167,8 @@ public record InstanceManifest(
                 instance.meta().labels(),
                 spec.command(),
                 environment,
-                // A member's port is only for its load balancers.
-                spec.owner().isPresent() ? List.of() : spec.ports(),
+                // A member's other port is only for its load balancers.
+                spec.owner().isPresent() ? old.hostPorts() : spec.ports(),
                 spec.kind(),
                 new Access(
                         nameOf(resources, GuestKinds.NETWORK, spec.setting().network()),
@@ -178,6 +180,7 @@ public record InstanceManifest(
                 old.with()
                         .size(Optional.of(InstanceShape.size(resources, spec)))
                         .volumes(List.of())
+                        .hostPorts(List.of())
                         .build(),
                 disks);
     }

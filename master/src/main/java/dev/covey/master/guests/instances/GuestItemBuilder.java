@@ -316,9 +316,11 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         spec.environment().forEach((name, value) -> variables.put(name, unsealer.open(sealedFor, value)));
         spec.setting().secrets().forEach(secret -> addSecret(item, secret, variables));
         variables.forEach((name, value) -> item.addEnvironment(name + "=" + value));
-        spec.ports()
-                .forEach(port -> item.addPorts(
-                        PortItem.newBuilder().setOutside(port.outside()).setInside(port.inside())));
+        spec.allPorts()
+                .forEach(port -> item.addPorts(PortItem.newBuilder()
+                        .setOutside(port.outside())
+                        .setInside(port.inside())
+                        .setUdp(port.usesUdp())));
         addAccess(item, spec, sealedFor);
         addProcess(item, spec.setting().process());
         spec.owner()

@@ -56,7 +56,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 0,
                 List.of(),
                 "",
-                hardware);
+                hardware,
+                List.of());
         return new WorkerInstanceSpec(
                 image.id(),
                 "",
@@ -187,7 +188,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                         .map(_ -> new MachineSettings(
                                 hardware.firmware().orElse(MachineSettings.Firmware.BIOS),
                                 hardware.cpuModel().orElseGet(() -> commonCpuModel(resources)),
-                                hardware.bridges().orElse(List.of()))));
+                                hardware.bridges().orElse(List.of()))),
+                old.hostPorts());
     }
 
     private static InstanceOptions.RestartPolicy usualRestartPolicy(boolean machine) {

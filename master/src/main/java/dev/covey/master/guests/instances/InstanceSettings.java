@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param image Its image. A disk image or an ISO makes a virtual machine. For a virtual machine, an empty value ejects
  *     an ISO or releases the image that it came from.
  * @param running Whether it should run.
- * @param ports TCP ports to publish on its worker.
+ * @param ports The ports to publish on its worker.
  * @param instanceClass What happens to it when its worker is lost.
  * @param sshKey A public key that can log in, as a line of authorized_keys; empty for none.
  */

@@ -50,7 +50,7 @@ public record InstanceView(
                 LaunchFields.of(spec, context),
                 spec.setting().address(),
                 spec.wantsToRun(),
-                spec.ports(),
+                spec.onWorker().map(WorkerInstanceSpec::allPorts).orElse(spec.ports()),
                 spec.onWorker().map(WorkerInstanceSpec::kind).orElse(InstanceClass.REPLICA),
                 spec.owner().map(InstanceSpec.Owner::cluster).orElse(""),
                 placement.node(),

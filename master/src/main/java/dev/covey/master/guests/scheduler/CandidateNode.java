@@ -1,6 +1,7 @@
 package dev.covey.master.guests.scheduler;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.model.claims.ClaimedItem;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class CandidateNode {
     private final String zone;
     private final Optional<String> closed;
     private final NodeCapacity all;
-    private final Set<Integer> ports = new HashSet<>();
+    private final Set<ClaimedItem.Port> ports = new HashSet<>();
     private final Set<String> apart = new HashSet<>();
     private final Set<String> together = new HashSet<>();
     private long cpuMillis;
@@ -110,7 +111,7 @@ public final class CandidateNode {
     }
 
     /** Marks a port as in use. */
-    public void occupy(int port) {
+    public void occupy(ClaimedItem.Port port) {
         ports.add(port);
     }
 

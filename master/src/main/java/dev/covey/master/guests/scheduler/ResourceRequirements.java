@@ -1,5 +1,6 @@
 package dev.covey.master.guests.scheduler;
 
+import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
@@ -20,7 +21,7 @@ public record ResourceRequirements(
         int cpuMillis,
         long memoryBytes,
         long diskBytes,
-        Set<Integer> ports,
+        Set<ClaimedItem.Port> ports,
         boolean watchdog,
         boolean network,
         InstanceSpec.Placement placement,
@@ -32,7 +33,7 @@ public record ResourceRequirements(
             int cpuMillis,
             long memoryBytes,
             long diskBytes,
-            Set<Integer> ports,
+            Set<ClaimedItem.Port> ports,
             boolean watchdog,
             boolean network,
             InstanceSpec.Placement placement,
@@ -81,7 +82,7 @@ public record ResourceRequirements(
                 flavor.cpuMillis(),
                 flavor.memoryBytes(),
                 diskBytes,
-                instance.ports().stream().map(PublishedPort::outside).collect(Collectors.toUnmodifiableSet()),
+                instance.allPorts().stream().map(PublishedPort::onWorker).collect(Collectors.toUnmodifiableSet()),
                 instance.kind() == InstanceClass.SINGLETON,
                 !instance.setting().network().isEmpty(),
                 instance.placement(),

@@ -143,10 +143,8 @@ public final class WorkerInventory {
     }
 
     private void occupy(Claim claim) {
-        if (claim.item() instanceof ClaimedItem.Port port
-                && !port.udp()
-                && !claim.use().sharesWith(ClaimUse.INSTANCE)) {
-            host(claim.node()).ifPresent(host -> host.occupy(port.number()));
+        if (claim.item() instanceof ClaimedItem.Port port && !claim.use().sharesWith(ClaimUse.INSTANCE)) {
+            host(claim.node()).ifPresent(host -> host.occupy(port));
         }
     }
 

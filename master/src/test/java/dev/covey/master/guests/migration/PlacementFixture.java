@@ -109,7 +109,8 @@ abstract class PlacementFixture {
                 0,
                 List.of(new VolumeMount("root", VolumeMount.ROOT)),
                 "",
-                Optional.of(hardware));
+                Optional.of(hardware),
+                List.of());
         engine.seed.create(
                 "root",
                 VolumeSpec.of(GIBIBYTE, pool, new VolumeSpec.Origin("a", "", ""))

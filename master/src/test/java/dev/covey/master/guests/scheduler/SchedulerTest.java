@@ -2,13 +2,16 @@ package dev.covey.master.guests.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.guests.InstanceSpec.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class SchedulerTest {
@@ -22,7 +25,9 @@ final class SchedulerTest {
     }
 
     private static ResourceRequirements need(long gibibytes, Placement placement, Integer... ports) {
-        return new ResourceRequirements(500, gibibytes * GIBIBYTE, 0, Set.of(ports), false, false, placement, Set.of());
+        Set<ClaimedItem.Port> tcp =
+                Stream.of(ports).map(port -> new ClaimedItem.Port(port, false)).collect(Collectors.toSet());
+        return new ResourceRequirements(500, gibibytes * GIBIBYTE, 0, tcp, false, false, placement, Set.of());
     }
 
     private static Optional<String> placed(Scheduler scheduler, ResourceRequirements requirements) {

@@ -136,8 +136,10 @@ public final class AutomaticRules {
 
     /** Whether load balancers forward traffic to a published port of the single instance with an id. */
     boolean isSite(String instance, FirewallSource.ForwardedPort port) {
-        return balancers.stream()
-                .anyMatch(balancer -> balancer.target().equals(instance) && balancer.targetPort() == port.inside());
+        return port.protocol() == IpProtocols.TCP
+                && balancers.stream()
+                        .anyMatch(balancer ->
+                                balancer.target().equals(instance) && balancer.targetPort() == port.inside());
     }
 
     /** Whether the cluster with an id shares a port with another site. */

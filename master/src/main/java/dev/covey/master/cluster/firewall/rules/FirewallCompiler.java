@@ -134,13 +134,17 @@ public final class FirewallCompiler {
         Section section = nodeSection(node.id());
         List<FirewallRule> rules = new ArrayList<>(automatic.mandatory(node.id()));
         // Docker serves some published ports through a proxy on the node instead of NAT.
-        List<Integer> published = inventory.instancesOn(node.id()).stream()
-                .flatMap(instance -> instance.ports().stream())
-                .map(FirewallSource.ForwardedPort::outside)
-                .toList();
-        if (!published.isEmpty()) {
-            rules.add(AutomaticRules.tcp("Published ports, already filtered", published)
-                    .build());
+        for (int protocol : List.of(IpProtocols.TCP, IpProtocols.UDP)) {
+            List<Integer> published = inventory.instancesOn(node.id()).stream()
+                    .flatMap(instance -> instance.ports().stream())
+                    .filter(port -> port.protocol() == protocol)
+                    .map(FirewallSource.ForwardedPort::outside)
+                    .toList();
+            if (!published.isEmpty()) {
+                rules.add(AutomaticRules.tcp("Published ports, already filtered", published)
+                        .setProtocol(protocol)
+                        .build());
+            }
         }
         rules.addAll(blacklist());
         rules.addAll(section.rules());
@@ -165,8 +169,10 @@ public final class FirewallCompiler {
             List<FirewallRule> incoming = incoming(section, "Load balancers");
             for (int port : new TreeSet<>(balancer.ports())) {
                 if (seen.add(port)) {
-                    rules.addAll(
-                            forPort(incoming, new FirewallSource.ForwardedPort(port, port), FirewallChain.NODE_IN));
+                    rules.addAll(forPort(
+                            incoming,
+                            new FirewallSource.ForwardedPort(IpProtocols.TCP, port, port, false),
+                            FirewallChain.NODE_IN));
                 }
             }
         }
@@ -197,7 +203,7 @@ public final class FirewallCompiler {
 
         List<FirewallRule> rules = new ArrayList<>();
         for (FirewallSource.ForwardedPort port : instance.ports()) {
-            if (instance.balanced() || automatic.isSite(instance.id(), port)) {
+            if (port.balanced() || automatic.isSite(instance.id(), port)) {
                 rules.add(AutomaticRules.tcp("Load balancers to their members", List.of(port.outside()))
                         .setChain(FirewallChain.PUBLISHED)
                         .setSource(NODES)
@@ -230,10 +236,10 @@ public final class FirewallCompiler {
     private static List<FirewallRule> forPort(
             List<FirewallRule> rules, FirewallSource.ForwardedPort port, FirewallChain chain) {
         return rules.stream()
-                .filter(rule -> FirewallEvaluator.covers(rule, IpProtocols.TCP, port.inside()))
+                .filter(rule -> FirewallEvaluator.covers(rule, port.protocol(), port.inside()))
                 .map(rule -> rule.toBuilder()
                         .setChain(chain)
-                        .setProtocol(IpProtocols.TCP)
+                        .setProtocol(port.protocol())
                         .clearPorts()
                         .addPorts(PortRanges.range(port.outside(), port.outside()))
                         .build())

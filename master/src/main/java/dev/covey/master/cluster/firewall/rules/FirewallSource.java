@@ -14,8 +14,13 @@ import java.util.Optional;
  * default, each method reports that the product runs nothing of that sort. Pure and thread-safe.
  */
 public interface FirewallSource {
-    /** A TCP port of a node that is forwarded to a port of a workload. */
-    record ForwardedPort(int outside, int inside) {}
+    /**
+     * A port of a node that is forwarded to a port of a workload.
+     *
+     * @param protocol {@link IpProtocols#TCP} or {@link IpProtocols#UDP}
+     * @param balanced whether it exists for the load balancers of the workload's group
+     */
+    record ForwardedPort(int protocol, int outside, int inside, boolean balanced) {}
 
     /**
      * A workload with its own network stack, such as a container.
@@ -23,7 +28,6 @@ public interface FirewallSource {
      * @param group the id of the resource whose rules also apply to it; empty for none
      * @param node empty while it is not placed
      * @param address its address in a private network; empty for none
-     * @param balanced whether load balancers connect to all of its ports
      * @param bridged whether it has network interfaces that no rule can filter
      */
     record FilteredWorkload(
@@ -33,7 +37,6 @@ public interface FirewallSource {
             String node,
             String address,
             List<ForwardedPort> ports,
-            boolean balanced,
             boolean bridged) {}
 
     /**

@@ -265,9 +265,11 @@ public final class InstancesController implements Controller {
         if (!placed.isEmpty()) {
             builder.expectUnchanged(Key.specPrefix(CoreKinds.NODE)); // no worker loses its purpose meanwhile
         }
-        // The ports of an elastic cluster's instances are allocated so that nobody else has them.
+        // Except for host ports, those of an elastic cluster's instances are allocated so that nobody else has them.
         if (placed.stream()
-                .anyMatch(spec -> spec.owner().isEmpty() && !spec.ports().isEmpty())) {
+                .flatMap(spec -> spec.onWorker().stream())
+                .anyMatch(spec ->
+                        !(spec.owner().isEmpty() ? spec.ports() : spec.options().hostPorts()).isEmpty())) {
             builder.expectUnchanged(Key.specPrefix(ElasticKinds.LOAD_BALANCER))
                     .expectUnchanged(Key.specPrefix(VpnKinds.INBOUND));
         }
