@@ -14,23 +14,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Translates one service of a Compose file into an elastic cluster and its domains. Used once. */
 final class ComposeService {
-    private static final int HTTP_PORT = 80;
     private static final long USUAL_STARTUP_SECONDS = 120;
-    private static final Pattern PORT =
-            Pattern.compile("(?:(?:(?<address>.*):)?(?<outside>[0-9]{1,5}):)?(?<inside>[0-9]{1,5})(?:/tcp)?");
 
     /**
      * A manifest keeps the fields that it leaves out, but a key that is removed from a Compose file must lose its
@@ -42,6 +36,7 @@ final class ComposeService {
             Map.entry(CreateClusterRequest.ENVIRONMENT, Map.of()),
             Map.entry(CreateClusterRequest.SECRETS, Map.of()),
             Map.entry(CreateClusterRequest.VOLUMES, List.of()),
+            Map.entry(CreateClusterRequest.HOST_PORTS, List.of()),
             Map.entry(CreateClusterRequest.CAPABILITIES, List.of()),
             Map.entry(CreateClusterRequest.ULIMITS, List.of()),
             Map.entry(CreateClusterRequest.RUN_AS, ""),
@@ -82,7 +77,7 @@ final class ComposeService {
             }
         });
         readEnvironment();
-        readPorts(definition.get("ports"));
+        fields.putAll(ComposePorts.fieldsOf(definition));
     }
 
     Stream<String> volumesSharedWith(ComposeService other) {
@@ -297,52 +292,5 @@ final class ComposeService {
                             name, Optional.of(value).filter(ComposeValue::isSet).map(ComposeValue::text)));
         }
         fields.put(CreateClusterRequest.ENVIRONMENT, all);
-    }
-
-    /** A site is reached through its domains on the shared ports, so its own published port stays closed. */
-    private void readPorts(ComposeValue ports) {
-        boolean site = !extension.get("domains").items().isEmpty();
-        if (site) {
-            fields.put(CreateClusterRequest.PORT, HTTP_PORT);
-            fields.put(CreateClusterRequest.PROTOCOL, "http");
-            fields.put(
-                    CreateClusterRequest.INSTANCE_PORT,
-                    definition.get("expose").names().stream()
-                            .findFirst()
-                            .orElse(String.valueOf(HTTP_PORT))
-                            .replace("/tcp", ""));
-        }
-        ports.items().stream()
-                .skip(1)
-                .forEach(extra -> extra.refuse("has more than one port, but a service can publish only one."));
-        ports.items().stream().findFirst().ifPresent(first -> readPort(first, site));
-    }
-
-    private void readPort(ComposeValue port, boolean site) {
-        Matcher parts = PORT.matcher(port.isMapping() ? shortForm(port) : port.text());
-        if (!parts.matches()) {
-            port.refuse("must be a TCP port such as 8080:80. UDP and ranges are not supported.");
-            return;
-        }
-        fields.put(CreateClusterRequest.INSTANCE_PORT, port.toNode(parts.group("inside")));
-        if (!site) {
-            String address = Objects.requireNonNullElse(parts.group("address"), "");
-            port.require(
-                    parts.group("outside") != null && address.matches("|0\\.0\\.0\\.0"),
-                    "must name a published port and no address, because load balancers listen on all. Or give the service a domain in x-covey.");
-            fields.put(CreateClusterRequest.PORT, port.toNode(Objects.requireNonNullElse(parts.group("outside"), "0")));
-            fields.put(
-                    CreateClusterRequest.PROTOCOL,
-                    extension.get(CreateClusterRequest.HEALTH_PATH).isSet() ? "http" : "tcp");
-        }
-    }
-
-    private static String shortForm(ComposeValue port) {
-        port.allowing("name", "host_ip", "published", "target", "protocol");
-        return Stream.of("host_ip", "published", "target")
-                        .map(key -> port.get(key).text())
-                        .filter(text -> !text.isEmpty())
-                        .collect(Collectors.joining(":"))
-                + "/" + port.get("protocol").textOr("tcp");
     }
 }

@@ -105,9 +105,34 @@ final class ComposeFileTest {
             {a: {image: a, x-covey: &x {labels: *x}}}     | too many values
             {a: {build: .}}                               | needs an image
             [a]                                           | must be a mapping
+            {a: {image: a, ports: ["1-3:1-2"]}}           | the same length
+            {a: {image: a, ports: ["53/udp"]}}            | must name a published port
+            {a: {image: a, ports: ["1:1/sctp"]}}          | must be a port such as
+            {a: {image: a, ports: ["1:1", "2:2"], deploy: {replicas: 2}}}            | must be 1
+            {a: {image: a, ports: ["1:1", "2:2"], x-covey: {domains: [example.org]}}} | instancePort
             """)
     void otherMistakesAreExplained(String services, String message, @TempDir Path directory) throws IOException {
         assertThat(plan(directory, "services: " + services).err()).contains(message);
+    }
+
+    @Test
+    void udpAndFurtherPortsBecomeHostPorts(@TempDir Path directory) throws IOException {
+        String plan = plan(directory, """
+                name: lab
+                services:
+                  dns:
+                    image: dns
+                    ports: ["5300:53", {published: 5300, target: 53, protocol: udp}, "7001-7002:6001-6002/udp"]
+                  git:
+                    image: git
+                    ports: ["2222:22", "3999:3000"]
+                    x-covey: {domains: [git.example.org], instancePort: 3000}
+                """).succeeded();
+
+        assertThat(plan)
+                .containsSubsequence("'lab-dns'", "hostPorts", "5300", "5300", "7001", "7002", "'lab-git'", "2222")
+                .contains("udp", "6002")
+                .doesNotContain("3999");
     }
 
     private static ApplyCommandTest.Ended plan(Path directory, String yaml) throws IOException {
