@@ -21,7 +21,9 @@ final class ComposeProject {
     static final String EXTENSION = "x-covey";
 
     private static final String COMPLETED = "service_completed_successfully";
-    private static final long DEFAULT_VOLUME_BYTES = 10L << 30;
+    private static final long GIBIBYTE = 1L << 30;
+    private static final long MAX_DEFAULT_VOLUME_GIBIBYTES = 10;
+    private static final int DEFAULT_VOLUMES_PER_DISK = 8;
     private static final int MAX_SERVICES = 100;
 
     /**
@@ -216,9 +218,15 @@ final class ComposeProject {
     void declareVolume(String volume, Map<String, ComposeValue> own, ComposeValue at) {
         Map<String, Object> fields = new LinkedHashMap<>(own);
         if (!exists("volume", volume)) {
-            fields.putIfAbsent(Api.CreateVolumeRequest.BYTES, DEFAULT_VOLUME_BYTES);
+            fields.putIfAbsent(Api.CreateVolumeRequest.BYTES, defaultVolumeBytes());
         }
         declare("volume", volume, fields, at);
+    }
+
+    /** A Compose file gives no sizes, and Covey reserves a volume's whole size. So small servers get small volumes. */
+    private long defaultVolumeBytes() {
+        long share = inventory.largestWorkerDisk().orElse(Long.MAX_VALUE) / DEFAULT_VOLUMES_PER_DISK / GIBIBYTE;
+        return Math.clamp(share, 1, MAX_DEFAULT_VOLUME_GIBIBYTES) * GIBIBYTE;
     }
 
     /** Adds a manifest, and returns whether it is the first for its resource. */
