@@ -10,6 +10,7 @@ import { BastionFields } from "./BastionFields";
 import { COMMAND, PERCENT, PORT, zeroAsEmpty } from "./codecs";
 import { DnsNameFields, orderCertificate } from "./DnsNameFields";
 import { FormDialog } from "./FormDialog";
+import { HostPortsField } from "./HostPortsField";
 import { ImageAndFlavor } from "./ImageAndFlavor";
 import { LifecycleFields } from "./LifecycleFields";
 import { PrivilegeFields } from "./PrivilegeFields";
@@ -95,6 +96,7 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
       ) : (
         <form.Text name="command" label="Command" as={COMMAND} optional />
       )}
+      {shape === "stateful" ? <HostPortsField /> : null}
       {shape === "job" ? (
         <form.Text name="cron" label="Schedule" optional help placeholder="30 2 * * *" />
       ) : null}

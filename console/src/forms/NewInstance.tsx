@@ -29,10 +29,10 @@ const NO_PORTS: Record<"outside" | "inside", number | null> = { outside: null, i
 export default function NewInstance({ onClose }: { onClose(): void }) {
   const images = useItems("images").items;
   const flavors = useItems("flavors").items;
-  const form = useForm("CreateInstanceRequest", { firmware: "bios" }, NO_PORTS);
+  const form = useForm("CreateInstanceRequest", { firmware: "bios" }, { ...NO_PORTS, udp: false });
   const action = useCreate("instances", sender("POST", apiPath("instances")), onClose);
   const [flavor, setFlavor] = useState<string>();
-  const { outside, inside, prefer } = form.values;
+  const { outside, inside, udp, prefer } = form.values;
   const image =
     images.find(({ id }) => id === form.values.image) ?? images.find(({ complete }) => complete);
   const vm = image !== undefined && isMachineImage(image);
@@ -85,7 +85,15 @@ export default function NewInstance({ onClose }: { onClose(): void }) {
           validate={bothOrNone}
         />
       </FieldRow>
-      <form.Fixed name="ports" value={outside && inside ? [{ outside, inside }] : []} />
+      {outside === null ? null : <form.Switch name="udp" label="The port is UDP" />}
+      <form.Fixed
+        name="ports"
+        value={
+          outside && inside
+            ? [{ outside, inside, ...(udp ? { protocol: "udp" as const } : {}) }]
+            : []
+        }
+      />
       <ClassField />
       <AccessFields />
       <More label="More">

@@ -21,6 +21,7 @@ export const sections: Section[] = [
 export const dialogs = {
   "new-elastic": dialog(() => import("~/forms/NewElastic")),
   "size-elastic": about("clusters", () => import("~/forms/SizeElastic")),
+  "workload-elastic": about("clusters", () => import("~/forms/WorkloadElastic")),
   "access-elastic": about("clusters", () => import("~/forms/AccessElastic")),
   "balancer-elastic": about("clusters", () => import("~/forms/BalancerSettings")),
   "rollout-cluster": about("clusters", () => import("~/forms/RolloutCluster")),

@@ -13,6 +13,7 @@ export function ElasticAccess({ cluster }: { cluster: ElasticCluster }) {
   const { elastic } = cluster;
   const { balancers, bastion, instances, stack } = elastic;
   const inside = instances.find(({ address }) => address !== "")?.address;
+  const worker = instances[0]?.nodeAddress;
   const names = namesOf(elastic);
   return (
     <FactCard title="Details">
@@ -39,6 +40,11 @@ export function ElasticAccess({ cluster }: { cluster: ElasticCluster }) {
           <div className={t["muted"]}>
             {serves ? "In service" : "Not in service"} on {nodeName}. {why}
           </div>
+        </Fact>
+      ))}
+      {elastic.hostPorts.map(({ outside, inside: port, protocol }) => (
+        <Fact key={`${outside}/${protocol}`} name="Host port">
+          {worker ? hostPort(worker, outside) : outside} → {port} ({protocol.toUpperCase()})
         </Fact>
       ))}
       {bastion === null ? null : (

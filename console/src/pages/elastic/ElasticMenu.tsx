@@ -6,6 +6,7 @@ import {
   RefreshCw,
   Scaling,
   Split,
+  Terminal,
   Trash2,
 } from "lucide-react";
 import { useDialog } from "~/app/useDialog";
@@ -30,6 +31,18 @@ export function ElasticMenu(props: { cluster: ElasticCluster }) {
         onSelect={() => show("size-elastic", id)}
       >
         Scaling…
+      </MenuItem>
+      <MenuItem
+        icon={<Terminal size={14} />}
+        reason={
+          reason ??
+          (elastic.cloud === "" && elastic.vpnRoute === ""
+            ? undefined
+            : "Only an application on your workers has these settings.")
+        }
+        onSelect={() => show("workload-elastic", id)}
+      >
+        Command and volumes…
       </MenuItem>
       <MenuItem
         icon={<Globe size={14} />}

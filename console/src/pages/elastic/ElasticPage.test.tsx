@@ -78,6 +78,17 @@ test("a job is created without a port", async ({ page, enter }) => {
   await expect(dialogOf(page)).toContainText("The job is ready to run");
 });
 
+test("the command of a cluster can be changed", async ({ page, enter }) => {
+  await enter(SHOP);
+  await open(page, "Command and volumes…");
+  await dialogOf(page).getByRole("textbox", { name: /^User/ }).fill("no such user");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(dialogOf(page)).toContainText("must be a user such as www-data");
+  await dialogOf(page).getByRole("textbox", { name: /^User/ }).fill("www-data");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(dialogOf(page)).toContainText("Wait for healthy instances");
+});
+
 test("rebalancing can be turned off", async ({ page, enter }) => {
   await enter(SHOP);
   await open(page, "Scaling…");

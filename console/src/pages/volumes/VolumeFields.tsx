@@ -19,10 +19,10 @@ export function useWorkers(pool: string): Choice<string>[] {
     }));
 }
 
-/** Chooses the detached volumes that a new instance gets. */
+/** Chooses the volumes of a new instance, or of an elastic cluster, which may share them. */
 export function MountFields(props: { vm: boolean; shared?: boolean }) {
   const form = useEnclosingForm<"CreateInstanceRequest">();
-  const [mounts, onChange] = useState<{ volume: string; path: string }[]>([]);
+  const [mounts, onChange] = useState(form.initial.volumes);
   const free = useItems("volumes").items.filter(
     ({ id, instance, status }) =>
       mounts.some(({ volume }) => volume === id) ||
@@ -43,14 +43,14 @@ export function MountFields(props: { vm: boolean; shared?: boolean }) {
           <TextField
             label={`Mount point of ${name}`}
             mono
-            value={mount.path}
-            onChange={(path) => onChange([...others, { volume: id, path }])}
+            value={mount.path ?? ""}
+            onChange={(path) => onChange([...others, { ...mount, path }])}
           />
         ) : null}
       </div>
     );
   });
-  const volumes = mounts.map(({ volume, path }) => (props.vm ? { volume } : { volume, path }));
+  const volumes = mounts.map((mount) => (props.vm ? { volume: mount.volume } : mount));
   return (
     <>
       {rows}
