@@ -3,6 +3,7 @@ package dev.covey.model.guests;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,11 +70,14 @@ public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstance
      * Owns a member that was created from the given version of the cluster's template.
      *
      * @param request what happens to the member once it is drained
+     * @param updatedAt when a stateful member got this version; empty for its first. Unlike the number, it rises with a
+     *     rollback and is not used again after a restore of the cluster
      */
-    record MemberOwner(String cluster, int version, Optional<MemberRequest> request) implements Owner {
-        /** Creates the owner of a member without a request. */
+    record MemberOwner(String cluster, int version, Optional<MemberRequest> request, Optional<Instant> updatedAt)
+            implements Owner {
+        /** Creates the owner of a new member. */
         public MemberOwner(String cluster, int version) {
-            this(cluster, version, Optional.empty());
+            this(cluster, version, Optional.empty(), Optional.empty());
         }
 
         public MemberOwner {
@@ -125,10 +129,15 @@ public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstance
         return owner().flatMap(each -> each instanceof MemberOwner member ? member.request() : Optional.empty());
     }
 
+    /** Returns when this member was last updated in place. */
+    default Optional<Instant> updatedAt() {
+        return owner().flatMap(each -> each instanceof MemberOwner member ? member.updatedAt() : Optional.empty());
+    }
+
     /** Returns a copy of this member with another request, or none. */
     default InstanceSpec withRequest(Optional<MemberRequest> request) {
         Owner before = owner().orElseThrow();
-        Owner next = new MemberOwner(before.cluster(), before.memberVersion().orElseThrow(), request);
+        Owner next = new MemberOwner(before.cluster(), before.memberVersion().orElseThrow(), request, updatedAt());
         return switch (this) {
             case WorkerInstanceSpec container -> container.withOwner(Optional.of(next));
             case CloudServerSpec _ ->

@@ -42,7 +42,7 @@ record AppliedSettings(Path directory) {
     static {
         FIXED.put("secrets", InstanceItem::getSecretsList);
         FIXED.put("process", InstanceItem::getProcess);
-        FIXED.put(InstanceEngine.Details.VERSION, InstanceItem::getVersion);
+        FIXED.put(InstanceEngine.Details.VERSION, InstanceItem::getUpdatedAtMillis);
     }
 
     /** Returns the names of the settings that differ and need a new container. */
@@ -53,6 +53,14 @@ record AppliedSettings(Path directory) {
                         .equals(setting.getValue().apply(wanted)))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** See {@link InstanceEngine#newerVersion}. */
+    Optional<InstanceItem> newerThan(InstanceItem assigned) throws InstanceException {
+        if (assigned.getVersion() == 0) {
+            return Optional.empty();
+        }
+        return find(assigned.getId()).filter(applied -> applied.getUpdatedAtMillis() > assigned.getUpdatedAtMillis());
     }
 
     /** Returns what a container was created from. One whose record is lost counts as current. */

@@ -298,6 +298,11 @@ public final class DockerEngine implements InstanceEngine {
                 "to run the health command", docker -> DockerOperations.checkHealth(docker, instance, clock));
     }
 
+    @Override
+    public Optional<InstanceItem> newerVersion(InstanceItem assigned) throws InstanceException {
+        return applied.newerThan(assigned);
+    }
+
     /** Returns the version of a stateful cluster that a container was created with; 0 for any other. */
     int version(String instance) throws InstanceException {
         return applied.find(instance).map(InstanceItem::getVersion).orElse(0);
@@ -384,7 +389,7 @@ public final class DockerEngine implements InstanceEngine {
 
     /** Each version of a cluster starts from its image, as a new instance would. */
     private static boolean hasSameDisk(InstanceItem old, InstanceItem next) {
-        return old.getImage().equals(next.getImage()) && old.getVersion() == next.getVersion();
+        return old.getImage().equals(next.getImage()) && old.getUpdatedAtMillis() == next.getUpdatedAtMillis();
     }
 
     /** Returns the access to the containers' own files. */

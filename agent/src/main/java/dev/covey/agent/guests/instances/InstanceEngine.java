@@ -120,6 +120,11 @@ public interface InstanceEngine {
         throw new InstanceException("Only a container can run a health command.");
     }
 
+    /** Returns what a stateful cluster's member was created from, if that is a later version than the assigned one. */
+    default Optional<InstanceItem> newerVersion(InstanceItem assigned) throws InstanceException {
+        return Optional.empty();
+    }
+
     /** Creates an instance without starting it. */
     void create(InstanceItem instance) throws InstanceException;
 

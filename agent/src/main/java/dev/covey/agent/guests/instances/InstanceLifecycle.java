@@ -286,6 +286,7 @@ final class InstanceLifecycle {
 
     /** Gives a running container its next version. The present one serves until the image and the volumes are ready. */
     private ItemStatus replace(InstanceItem one, List<InstanceItem> neighbours, long now) throws InstanceException {
+        ranVersion = 0; // a restored cluster may give the next version the number of this one
         awaitsImage = !loadImage(one);
         Optional<String> unready = awaitsImage
                 ? Optional.of("Downloading the image of its next version.")

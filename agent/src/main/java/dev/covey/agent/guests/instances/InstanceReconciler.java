@@ -76,7 +76,7 @@ public final class InstanceReconciler implements StepLoop.Step {
      * @param leases decides which singletons may run
      * @param sampler samples the instances' load
      * @param disks enforces disk limits
-     * @param beforeStart closes the network before an instance runs
+     * @param beforeStart sets up the packet filter and the name server before an instance runs
      * @param ranges keeps an instance's network from cutting the worker off
      * @param background runs shutdowns and rebuilds, which must not hold up other instances
      */
@@ -136,6 +136,8 @@ public final class InstanceReconciler implements StepLoop.Step {
         Map<String, ItemStatus> statuses = new TreeMap<>();
         try {
             remember(assigned.keySet(), wanted, section.incarnation());
+            DowngradeGuard downgrades = new DowngradeGuard(engine, wanted);
+            assigned.putAll(wanted);
             Map<String, InstanceEngine.Container> containers = engine.containers();
             unwatch(assigned, containers.keySet());
             dependencies.sampler().watch(engine.workload(), wanted, containers);
@@ -143,9 +145,9 @@ public final class InstanceReconciler implements StepLoop.Step {
             for (InstanceItem one : wanted.values()) {
                 InstanceLifecycle lifecycle = lifecycles.computeIfAbsent(
                         one.getId(), _ -> new InstanceLifecycle(dependencies, report::isMachineStopping));
-                statuses.put(
-                        PREFIX + one.getId(),
-                        lifecycle.step(one, Optional.ofNullable(containers.get(one.getId())), neighbours, now));
+                ItemStatus status =
+                        lifecycle.step(one, Optional.ofNullable(containers.get(one.getId())), neighbours, now);
+                statuses.put(PREFIX + one.getId(), downgrades.explain(one.getId(), status));
             }
             lifecycles.keySet().retainAll(wanted.keySet());
             shutdowns.remember(wanted.values(), containers.keySet());

@@ -16,6 +16,8 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher {
     String error = "";
     boolean portTaken;
     int stops;
+    Optional<InstanceItem> newer = Optional.empty();
+    InstanceItem updated = InstanceItem.getDefaultInstance();
     long written;
 
     boolean runs() {
@@ -64,7 +66,13 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher {
     public void rebuild(InstanceItem instance) {}
 
     @Override
+    public Optional<InstanceItem> newerVersion(InstanceItem assigned) {
+        return newer;
+    }
+
+    @Override
     public Details update(InstanceItem instance) {
+        updated = instance;
         return Details.NONE;
     }
 

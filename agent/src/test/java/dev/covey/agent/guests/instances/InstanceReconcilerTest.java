@@ -12,6 +12,7 @@ import dev.covey.wire.v1.MigrationItem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,22 @@ final class InstanceReconcilerTest extends ReconcilerFixture {
         assertThat(engine.runs()).isFalse();
         want(item(true));
         assertThat(step()).isEqualTo("active");
+    }
+
+    @Test
+    void aRestoredClusterStartsAndStopsANewerVersionButDoesNotReplaceIt() {
+        engine.delivered = true;
+        engine.newer = Optional.of(
+                item(true).getInstance().toBuilder().setImage("newer").build());
+        want(item(true));
+        step();
+        assertThat(step()).isEqualTo("active");
+
+        assertThat(engine.updated.getImage()).isEqualTo("newer");
+        assertThat(engine.images).containsExactly("newer");
+        assertThat(report.current().getItems(0).getWhy()).contains("keeps its newer version");
+        want(item(false));
+        assertThat(step()).isEqualTo("stopped");
     }
 
     @Test

@@ -37,7 +37,7 @@ record InPlaceUpdater(ElasticSpec spec, ElasticState state, ElasticController.Ow
         return member().filter(this::isDue).map(member -> {
             InstanceMigration.expectUnchanged(resources.view(), member.id(), builder);
             // Nobody else takes its volumes or its new address meanwhile.
-            builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE)).update(member, updated(member));
+            builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE)).update(member, updated(member, now));
             Map<String, ElasticState.Seen> seen = new HashMap<>(state.seen());
             var noCrashes = member.status()
                     .flatMap(InstanceStatus::lastExit)
@@ -95,7 +95,7 @@ record InPlaceUpdater(ElasticSpec spec, ElasticState state, ElasticController.Ow
                                         .isEmpty()));
     }
 
-    private InstanceSpec updated(Resource<InstanceSpec, InstanceStatus> member) {
+    private InstanceSpec updated(Resource<InstanceSpec, InstanceStatus> member, Instant now) {
         InstanceSpec old = member.spec();
         String network = spec.member().setting().network();
         String address = network.equals(old.setting().network()) ? old.setting().address() : "";
@@ -109,7 +109,13 @@ record InPlaceUpdater(ElasticSpec spec, ElasticState state, ElasticController.Ow
                                 : old.ports().getFirst().outside(),
                         spec.listener().instancePort()))
                 : List.of();
-        var owner = new InstanceSpec.MemberOwner(old.owner().orElseThrow().cluster(), spec.version());
+        // An administrator may have set the cluster's time back.
+        Instant at = old.updatedAt()
+                .map(last -> last.plusMillis(1))
+                .filter(now::isBefore)
+                .orElse(now);
+        var owner = new InstanceSpec.MemberOwner(
+                old.owner().orElseThrow().cluster(), spec.version(), Optional.empty(), Optional.of(at));
         return spec.member().onWorker().orElseThrow().ownedBy(owner, ports, address);
     }
 }

@@ -323,6 +323,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                         .setUdp(port.usesUdp())));
         addAccess(item, spec, sealedFor);
         addProcess(item, spec.setting().process());
+        spec.updatedAt().ifPresent(at -> item.setUpdatedAtMillis(at.toEpochMilli()));
         spec.owner()
                 .flatMap(InstanceSpec.Owner::memberVersion)
                 .ifPresent(version -> addHealth(item.setVersion(spec.updatesInPlace() ? version : 0), spec));
