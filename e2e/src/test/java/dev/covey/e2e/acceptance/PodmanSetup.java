@@ -105,6 +105,11 @@ public final class PodmanSetup {
         copied(host, file, "/usr/sbin/sshd", "/usr/bin/ssh-keygen", helpers);
     }
 
+    /** Writes a root file system with socat, because BusyBox has no UDP server. */
+    public static void socatImage(LabHost host, String file) {
+        copied(host, file, "/usr/bin/socat");
+    }
+
     /** Writes a root file system of a bare server, on which Covey can be installed. */
     public static void serverImage(LabHost host, String file, String xray) {
         copied(host, file, "/usr/bin/curl", "/bin/bash", xray);

@@ -9,6 +9,7 @@ import dev.covey.e2e.acceptance.VpnTestCluster;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -204,6 +205,17 @@ final class DeployTest {
 
     @Test
     @Order(10)
+    void aProgramThatAsksOnlyDnsFindsTheNamesOfItsNetwork() {
+        for (String name : List.of("web", "app-web.cluster.internal", "app-web-1")) {
+            assertThat(covey("instance exec app-queue-1 -- busybox nslookup %s.".formatted(name)))
+                    .containsPattern("Name:\\s+%s\\s+Address: (169\\.254|10)\\.".formatted(name))
+                    .endsWith("exit 0\n");
+        }
+        assertThat(covey("node show one")).doesNotContain("dnsmasq");
+    }
+
+    @Test
+    @Order(11)
     void theSiteKeepsItsFilesAndItsRequestsThroughAGoodAndABadVersion() {
         String request =
                 "curl -s -m 100 -o /dev/null -w \"%{http_code} %{time_total}\\n\" " + worker.address() + ":8001";
@@ -223,7 +235,7 @@ final class DeployTest {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void aNewVolumeTakesOverTheDataOfTheImagesVolume() {
         machines.covey(master, "volume create db --size 300M");
         assertThat(covey("cluster rollout app-web --volume app-files:/www/files --volume db:/www/db"))
@@ -235,13 +247,44 @@ final class DeployTest {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void deletingTheClusterKeepsOnlyCoveysVolumes() {
         assertThat(covey("cluster delete app-web --yes")).endsWith("exit 0\n");
         VpnTestCluster.until(
                 "the engine's volume is deleted",
                 () -> worker.run("podman volume ls -q").isBlank());
         assertThat(covey("cluster run app-report -- cat /files/new")).isEqualTo("upload\nexit 0\n");
+    }
+
+    /** The client keeps its source port, and the container gets another address in each start. */
+    @Test
+    @Order(14)
+    void aUdpClientFollowsAHostPortToTheNextVersion() {
+        PodmanSetup.socatImage(master, "/root/socat.tar");
+        machines.covey(master, "image import socat /root/socat.tar");
+        String echo = " -- sh -c 'trap exit TERM; socat UDP-RECVFROM:53,fork SYSTEM:\"read x; echo $WORD\" & wait'";
+        assertThat(covey("cluster create dns --image socat --env WORD=one --host-port 53:53/udp" + echo))
+                .endsWith("exit 0\n");
+        awaitDatagram("one");
+        assertThat(covey("instance create other --image socat --port 53:53/udp" + echo))
+                .contains("Port 53/udp of node 'one' is in use by cluster 'dns'");
+        assertThat(covey("instance exec app-queue-1 -- busybox nslookup queue."))
+                .as("the network's own name server is not taken over")
+                .endsWith("exit 0\n");
+
+        assertThat(covey("cluster rollout dns --env WORD=two --min-ready 1")).endsWith("exit 0\n");
+        awaitDatagram("two");
+
+        machines.covey(master, "instance stop dns-1");
+        assertThat(covey("cluster rollout dns --env WORD=three"))
+                .contains("'covey instance start dns-1'")
+                .endsWith("exit 1\n");
+    }
+
+    private void awaitDatagram(String answer) {
+        String ask = "echo | socat -t 0.3 - UDP:%s:53,sourceport=40000".formatted(worker.address());
+        VpnTestCluster.until(
+                "the answer is " + answer, () -> master.tried(BOUND, ask).contains(answer));
     }
 
     private String site(String path) {

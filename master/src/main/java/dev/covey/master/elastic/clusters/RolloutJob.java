@@ -90,15 +90,23 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
             Optional<ClusterVersion.Failure> failure =
                     new VersionHistory(resources.view(), id).find(version).flatMap(ClusterVersion::failure);
             if (failure.isPresent()) {
-                throw explain(
-                        context,
-                        failure.get(),
-                        version,
-                        state.flatMap(s -> s.failedRelease(version)).isPresent());
+                boolean ofRelease = state.flatMap(s -> s.failedRelease(version)).isPresent();
+                logFailure(context, failure.get(), version, ofRelease);
+                boolean returns = spec.stateful() && spec.version() < version;
+                throw failed(
+                        ofRelease ? "release_failed" : "rollout_given_up",
+                        failure.get().message()
+                                + (returns
+                                        ? awaitPreviousVersion(
+                                                context, id, spec.lifecycle().timeout(true))
+                                        : ""));
             }
             Optional<String> end = state.flatMap(s -> end(spec, asked, s));
             if (end.isEmpty()) {
                 end = state.flatMap(s -> canaryResult(resources, id, spec, s));
+            }
+            if (end.isEmpty()) {
+                end = stoppedMember(resources, asked);
             }
             if (end.isPresent()) {
                 return end.get()
@@ -167,14 +175,36 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
     }
 
     /** Logs the end of the failed instance's output. That of a release command is in the log already. */
-    private ProblemException explain(JobContext context, ClusterVersion.Failure failure, int version, boolean ofRelease)
+    private void logFailure(JobContext context, ClusterVersion.Failure failure, int version, boolean ofRelease)
             throws InterruptedException {
         if (!ofRelease) {
             new LogTail(broker)
                     .lastLines(failure.node(), failure.instance(), version)
                     .forEach(context::log);
         }
-        return failed(ofRelease ? "release_failed" : "rollout_given_up", failure.message());
+    }
+
+    /**
+     * A stateful cluster is down until its previous version runs again, and that may fail on what the other one has
+     * written. Returns a sentence to add to the failure if it does.
+     */
+    private String awaitPreviousVersion(JobContext context, String cluster, Duration timeout)
+            throws InterruptedException {
+        long since = clock.nanos();
+        while (true) {
+            ElasticState state = ElasticState.of(context.resources().view(), cluster)
+                    .orElseThrow(() -> failed("not_found", "The cluster has been deleted."));
+            if (state.healthy() > 0) {
+                context.log("The previous version is healthy.");
+                return "";
+            }
+            if (clock.since(since).compareTo(timeout) >= 0) {
+                return " The previous version is not healthy either. "
+                        + state.status().why();
+            }
+            pause.accept(POLL_INTERVAL);
+            context.step();
+        }
     }
 
     private static Optional<String> end(ElasticSpec spec, CreateElasticCluster.Parameters asked, ElasticState state) {
@@ -201,6 +231,19 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
                 ? Optional.of("Only instances created from now on use the new settings. "
                         + state.status().why())
                 : Optional.empty();
+    }
+
+    /** A stateful member that a user has stopped gets no version, so there is nothing to wait for. */
+    private static Optional<String> stoppedMember(Resources resources, CreateElasticCluster.Parameters asked) {
+        Optional<String> why = StatefulClusters.members(resources, asked.cluster())
+                .filter(member -> !member.spec().wantsToRun())
+                .findFirst()
+                .map(member -> "Instance '%1$s' is stopped. It gets this version after 'covey instance start %1$s'."
+                        .formatted(member.name()));
+        if (why.isPresent() && asked.requested()) {
+            throw failed("instance_stopped", why.get());
+        }
+        return why;
     }
 
     /** Returns the result once the canary instances are healthy; empty until then. */

@@ -97,7 +97,8 @@ public final class StatefulClusters {
         members(resources, cluster).forEach(member -> InstanceMigration.requireNone(resources, member, builder));
     }
 
-    private static Stream<Resource<WorkerInstanceSpec, InstanceStatus>> members(Resources resources, String cluster) {
+    /** Returns the instance of a stateful cluster, if it has one. */
+    static Stream<Resource<WorkerInstanceSpec, InstanceStatus>> members(Resources resources, String cluster) {
         return resources.stream(GuestKinds.WORKER_INSTANCE)
                 .filter(each -> each.spec().updatesInPlace()
                         && each.spec().owner().orElseThrow().cluster().equals(cluster));

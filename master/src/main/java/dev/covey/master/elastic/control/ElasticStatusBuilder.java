@@ -3,6 +3,7 @@ package dev.covey.master.elastic.control;
 import dev.covey.master.elastic.balancers.FailedChecks;
 import dev.covey.master.elastic.control.ElasticController.OwnedResources;
 import dev.covey.master.guests.groups.ElasticState.Presence;
+import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.model.PluralForms;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.ClusterStatus.State;
@@ -65,14 +66,25 @@ public record ElasticStatusBuilder(
             String why = fault.or(() -> firstProblem(all)).orElse("");
             // Replacing a failed instance is no recovery yet: degraded ends only in active.
             boolean starting = previous != State.DEGRADED && !hasFailure(all);
+            String count = starting && runsPreviousVersion(all)
+                    ? "The previous version runs until the next one is ready."
+                    : "%d of %s healthy.".formatted(healthyCount(), instancesAre(size));
             return status(
-                    starting && fault.isEmpty() ? State.PROVISIONING : State.DEGRADED,
-                    "%d of %s healthy. %s"
-                            .formatted(healthyCount(), instancesAre(size), why)
-                            .strip());
+                    starting && fault.isEmpty() ? State.PROVISIONING : State.DEGRADED, (count + " " + why).strip());
         }
         String why = (isDone() ? "" : progress()) + noRoom(all).orElse("");
         return status(State.ACTIVE, fault.orElse(why.strip()));
+    }
+
+    /** Returns whether a stateful member's worker has yet to switch it, for example while it downloads the image. */
+    private boolean runsPreviousVersion(OwnedResources all) {
+        return all.members().stream()
+                .filter(member -> member.spec().updatedAt().isPresent())
+                .filter(member -> member.status()
+                        .filter(status -> status.state() == InstanceStatus.State.RUNNING)
+                        .isPresent())
+                .flatMap(member -> ObservedInstance.of(resources.view(), member.id()).stream())
+                .anyMatch(report -> !report.version().equals(Optional.of(version)));
     }
 
     /** An instance that is still within its start-up deadline has not failed, unless its process has. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A cluster with volumes keeps its one instance whatever happens, and those that share a volume stay together. */
 final class StatefulClusterTest {
     private static final String MOUNT = "'volumes': [{'volume': 'data', 'path': '/data'}]";
+    private static final String DNS = "'hostPorts': [{'outside': 53, 'inside': 53, 'protocol': 'udp'}]";
     private static final String ROLLING = "{'image': '%s', 'rolloutOverride': {'mode': 'rolling'}}";
 
     private final ElasticFixture cluster = new ElasticFixture(3);
@@ -122,6 +124,47 @@ final class StatefulClusterTest {
     void noClusterTakesTheVolumeOfARunningInstance() {
         cluster.bench.seed.create("restored", cluster.wanted().member());
         assertThatThrownBy(() -> cluster.create("db", "{" + MOUNT + "}")).hasMessageContaining("'restored' is running");
+    }
+
+    @Test
+    void hostPortsAreTakenOncePerWorkerAndProtocol() {
+        for (String name : List.of("a", "b", "c")) {
+            cluster.create(name, "{%s}".formatted(DNS)).pass(10);
+        }
+        cluster.create("tcp", "{'hostPorts': [{'outside': 53, 'inside': 53}]}").pass(10);
+
+        assertThat(Stream.of("a-1", "b-1", "c-1").map(cluster.placement()::get)).doesNotHaveDuplicates();
+        assertThat(cluster.placement().values()).doesNotContain("");
+    }
+
+    @Test
+    void aRunPublishesNoHostPort() {
+        cluster.pass(10).patch("{%s, 'rolloutOverride': {'mode': 'rolling'}}".formatted(DNS));
+        cluster.pass(20).run(new StartRun("web", List.of("true")));
+
+        assertThat(cluster.pass(2).bench.resources().list(GuestKinds.WORKER_INSTANCE))
+                .extracting(each -> each.name() + " " + each.spec().allPorts().size())
+                .containsExactlyInAnyOrder("web-1 2", "web-run-1 0");
+    }
+
+    @Test
+    void aFailedVersionGivesBackThePortThatItHadRemoved() {
+        cluster.pass(10).crashing = true;
+        cluster.patch("{'image': 'broken', 'port': 0, %s, 'rolloutOverride': {'mode': 'rolling'}}".formatted(DNS));
+        cluster.pass(120);
+
+        assertThat(cluster.state().refused()).isEqualTo(2);
+        assertThat(cluster.wanted().listener().port()).isEqualTo(80);
+        assertThat(cluster.wanted().hostPorts()).isEmpty();
+        assertThat(cluster.state().healthy()).isOne();
+    }
+
+    @Test
+    void theStatusSaysThatThePreviousVersionRunsDuringADownload() {
+        cluster.pass(10).downloading = true;
+        cluster.patch(ROLLING.formatted("two"));
+
+        assertThat(cluster.pass(5).state().status().why()).startsWith("The previous version runs");
     }
 
     private VolumeSpec volume() {
