@@ -146,6 +146,7 @@ export_guest_images() {
     ! grep -qE '\.(SharedHost|DebianPackage|Debian13)Test$' <<<"$classes" || images+=(debian13)
     ! grep -qwFf <(journeys) <<<"$classes" || images+=(debian13)
     [[ $classes != *.Debian13Test* ]] || images+=(debian13-vm)
+    [[ $classes != *.WordPressTest* ]] || images+=(wordpress)
     [ ${#images[@]} != 0 ] || return 0
     if ! { is_root && grep -qsx ID=debian /etc/os-release && [ "$(machine)" = amd64 ]; }; then
         say "Tests that need a guest or Debian 13 are skipped: they need root on Debian for amd64."
