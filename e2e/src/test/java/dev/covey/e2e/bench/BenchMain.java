@@ -19,6 +19,7 @@ public final class BenchMain {
             "scheduler",
             "elastic",
             "rollout",
+            "in-place",
             "balancer",
             "vpn",
             "files",
@@ -92,6 +93,7 @@ public final class BenchMain {
             case "distance" -> new DistanceBench(report).run();
             case "membership" -> new MembershipBench(report).run();
             case "elastic" -> new ElasticBench(report).growth();
+            case "in-place" -> new ElasticBench(report).updatesInPlace();
             case "rollout" -> new ElasticBench(report).rollouts();
             case "balancer" -> {
                 new BalancerBench(report).run();

@@ -5,6 +5,7 @@ import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
@@ -54,6 +55,35 @@ final class ElasticBench {
             report.publish(
                     BenchResult.alone("rollout/failed", lines(master, "failed"), "requests", BenchTarget.atMost(0)));
             System.err.print(master.tried(SHORT, "sort /root/why 2>/dev/null | uniq -c"));
+        }
+    }
+
+    /** One instance with a volume becomes another version, while the load balancers hold its requests. */
+    void updatesInPlace() {
+        try (TwoNetworkLab lab = new TwoNetworkLab()) {
+            LabHost master = place(lab, 2);
+            TwoNetworkLab.covey(master, "cluster delete web --yes");
+            TwoNetworkLab.covey(master, "volume create data --size 300M");
+            TwoNetworkLab.covey(
+                    master,
+                    "cluster create blog --image first --volume data:/data --port 8001 --instance-port 80 -- sh -c 'trap exit TERM; httpd -f -p 80 -h /www & wait'");
+            String request = "curl -fsS -m 30 -o /dev/null -w \"%{time_total}\\n\" 10.77.0.10:8001/version";
+            RunningProcess client = master.start(
+                    "client",
+                    "bash -c 'while sleep 0.01; do %s >>/root/times || echo >>/root/failed; done'".formatted(request));
+            List<Double> pauses = new ArrayList<>();
+            for (int i = 0; i < report.times(5, 15); i++) {
+                master.run(": >/root/times");
+                TwoNetworkLab.covey(
+                        master, "cluster rollout blog --min-ready 1 --image " + (i % 2 == 0 ? "second" : "first"));
+                pauses.add(Double.parseDouble(
+                        master.run("sort -n /root/times | tail -n 1").strip()));
+            }
+            client.close();
+            report.publish(BenchResult.alone("in-place/pause", BenchReport.middle(pauses), "s", BenchTarget.atMost(2)));
+            report.publish(BenchResult.free("in-place/longest", Collections.max(pauses), "s"));
+            report.publish(
+                    BenchResult.alone("in-place/failed", lines(master, "failed"), "requests", BenchTarget.atMost(0)));
         }
     }
 
