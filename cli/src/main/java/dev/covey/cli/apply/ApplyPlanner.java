@@ -21,6 +21,13 @@ final class ApplyPlanner {
 
     static final String DRY_RUN = "?plan=true";
 
+    /** The references without which the rest of a cluster's settings is just as valid. */
+    private static final Set<String> OPTIONAL_PARTS = Set.of(
+            Api.CreateClusterRequest.BACKEND_NETWORK,
+            Api.CreateClusterRequest.VOLUMES,
+            Api.CreateClusterRequest.SECRETS,
+            Api.CreateClusterRequest.LOGIN);
+
     private final ClusterInventory inventory;
     private final ExternalValues external;
     private final ManifestErrors errors;
@@ -41,10 +48,10 @@ final class ApplyPlanner {
                 .sorted(Comparator.comparing(ResourceManifest::kind))
                 .toList()) {
             int before = errors.count();
-            boolean allExist = references.check(manifest, errors);
+            Set<String> pending = references.check(manifest, errors);
             compare(manifest, resend)
                     .map(new SealedComparison(inventory)::narrowed)
-                    .map(change -> allExist && errors.count() == before ? tried(manifest, change) : untried(change))
+                    .map(change -> errors.count() == before ? tried(manifest, change, pending) : untried(change))
                     .map(change -> pullingAgain(manifest, change))
                     .map(change -> warningOfPull(manifest, change, changes))
                     .ifPresent(change -> {
@@ -113,6 +120,29 @@ final class ApplyPlanner {
             refused(manifest, new CliException(ExitCode.USAGE, e.problem().message()));
             return Optional.empty();
         }
+    }
+
+    /**
+     * Tries as much of a change as the API can judge. A new cluster is tried without the resources that the same files
+     * create for it, so that the first deploy of an application does not stop halfway at a port or a schedule.
+     *
+     * @param pending the fields that name a resource which does not exist yet
+     */
+    private PlannedChange tried(ResourceManifest manifest, PlannedChange change, Set<String> pending) {
+        if (pending.isEmpty()) {
+            return tried(manifest, change);
+        }
+        if (change.kind() == DeclaredKind.CLUSTER
+                && change.action() instanceof PlannedChange.Create create
+                && OPTIONAL_PARTS.containsAll(pending)
+                && !create.values().path(Api.CreateClusterRequest.CREATE_BASTION).asBoolean(false)) {
+            ObjectNode rest = create.values().deepCopy().remove(pending);
+            if (pending.contains(Api.CreateClusterRequest.VOLUMES)) {
+                rest.put(Api.CreateClusterRequest.STATEFUL, true);
+            }
+            var _ = tried(manifest, change.with(new PlannedChange.Create(create.request(), rest), change.fields()));
+        }
+        return untried(change);
     }
 
     /** Sends the change as a dry run, which also shows whether a difference is only one of notation. */

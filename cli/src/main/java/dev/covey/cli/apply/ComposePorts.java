@@ -34,25 +34,30 @@ final class ComposePorts {
             return protocol.equals("tcp");
         }
 
-        void requirePublic() {
+        void publishIn(ComposeProject project) {
             source.require(
                     outside != 0 && address.matches("|0\\.0\\.0\\.0"),
                     "must name a published port and no address, because Covey listens on all. Or give the service a domain in x-covey.");
+            source.require(
+                    outside == 0 || project.publish(outside + "/" + protocol),
+                    "publishes port %d, which this file has published already.".formatted(outside));
         }
     }
 
+    private final ComposeProject project;
     private final ComposeValue definition;
     private final List<Mapping> mappings = new ArrayList<>();
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
-    private ComposePorts(ComposeValue definition) {
+    private ComposePorts(ComposeProject project, ComposeValue definition) {
+this.project = project;
         this.definition = definition;
         definition.get("ports").items().forEach(this::read);
     }
 
     /** Returns the fields of a service's cluster that follow from its ports and domains. */
-    static Map<String, Object> fieldsOf(ComposeValue service) {
-        return new ComposePorts(service).translate();
+    static Map<String, Object> fieldsOf(ComposeProject project, ComposeValue service) {
+        return new ComposePorts(project, service).translate();
     }
 
     private Map<String, Object> translate() {
@@ -61,7 +66,7 @@ final class ComposePorts {
             serveAsSite(extension.get(CreateClusterRequest.INSTANCE_PORT));
         } else if (mappings.size() == 1 && mappings.getFirst().isTcp()) {
             Mapping only = mappings.removeFirst();
-            only.requirePublic();
+            only.publishIn(project);
             fields.put(CreateClusterRequest.PORT, only.source().toNode(only.outside()));
             fields.put(CreateClusterRequest.INSTANCE_PORT, only.source().toNode(only.inside()));
             fields.put(
@@ -71,7 +76,7 @@ final class ComposePorts {
         if (!mappings.isEmpty()) {
             ComposeValue replicas = definition.get("deploy").get("replicas");
             replicas.require(replicas.textOr("1").equals("1"), "must be 1 for a service with several ports or UDP.");
-            mappings.forEach(Mapping::requirePublic);
+            mappings.forEach(port -> port.publishIn(project));
             fields.put(
                     CreateClusterRequest.HOST_PORTS,
                     definition

@@ -1,5 +1,6 @@
 package dev.covey.cli.apply;
 
+import java.util.HashSet;
 import dev.covey.cli.api.Api;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ final class ComposeProject {
     private final String name;
     private final Map<String, ComposeValue> services;
     private final Map<String, ComposeService> translated = new LinkedHashMap<>();
+    private final Set<String> published = new HashSet<>();
     private final Map<String, StartOrder> orders = new HashMap<>();
     private final Map<List<String>, ManifestReader.YamlDocument> manifests = new LinkedHashMap<>();
 
@@ -227,6 +229,11 @@ final class ComposeProject {
     private long defaultVolumeBytes() {
         long share = inventory.largestWorkerDisk().orElse(Long.MAX_VALUE) / DEFAULT_VOLUMES_PER_DISK / GIBIBYTE;
         return Math.clamp(share, 1, MAX_DEFAULT_VOLUME_GIBIBYTES) * GIBIBYTE;
+    }
+
+    /** Notes a published port, such as {@code 53/udp}, and returns whether it is the first use of that port. */
+    boolean publish(String port) {
+        return published.add(port);
     }
 
     /** Adds a manifest, and returns whether it is the first for its resource. */

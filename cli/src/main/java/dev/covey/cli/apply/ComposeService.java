@@ -77,7 +77,7 @@ final class ComposeService {
             }
         });
         readEnvironment();
-        fields.putAll(ComposePorts.fieldsOf(definition));
+        fields.putAll(ComposePorts.fieldsOf(project, definition));
     }
 
     Stream<String> volumesSharedWith(ComposeService other) {

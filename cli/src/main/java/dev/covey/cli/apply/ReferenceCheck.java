@@ -45,14 +45,16 @@ final class ReferenceCheck {
         return declared.getOrDefault(kind, Set.of());
     }
 
-    /** Reports wrong references, and returns whether all resources that the manifest names exist already. */
-    boolean check(ResourceManifest manifest, ManifestErrors errors) {
-        boolean allExist = true;
+    /** Reports wrong references, and returns the manifest's fields that name a resource which does not exist yet. */
+    Set<String> check(ResourceManifest manifest, ManifestErrors errors) {
+        Set<String> pending = new HashSet<>();
         for (NamedReference reference : references(manifest)) {
             DeclaredKind kind = reference.kind();
             String title = kind.title(reference.name());
             Optional<JsonNode> found = inventory.find(kind, reference.name());
-            allExist &= found.isPresent();
+            if (found.isEmpty()) {
+ pending.add(reference.field());
+}
             if (found.isEmpty() && !declared(kind).contains(reference.name()) && !isKept(manifest, reference)) {
                 Set<String> names = new HashSet<>(declared(kind));
                 names.addAll(inventory.all(kind).keySet());
@@ -64,7 +66,7 @@ final class ReferenceCheck {
                         "This needs %s, which --prune would delete. Declare it.".formatted(title));
             }
         }
-        return allExist;
+        return pending;
     }
 
     /** A resource may go on naming a deleted one, as a backup schedule does. */

@@ -105,6 +105,9 @@ final class ComposeFileTest {
             {a: {image: a, x-covey: &x {labels: *x}}}     | too many values
             {a: {build: .}}                               | needs an image
             [a]                                           | must be a mapping
+            {a: {image: a, ports: ["81:1"]}, b: {image: b, ports: ["81:2"]}} | published already
+            {a: {image: a, ports: ["8443:80"]}}           | in use by Covey's HTTPS port
+            {a: {image: a, x-covey: {cron: 61 * * * *}}}  | cron
             {a: {image: a, ports: ["1-3:1-2"]}}           | the same length
             {a: {image: a, ports: ["53/udp"]}}            | must name a published port
             {a: {image: a, ports: ["1:1/sctp"]}}          | must be a port such as
