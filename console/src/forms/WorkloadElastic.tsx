@@ -1,7 +1,7 @@
 import type { Cluster } from "~/api/types/cluster";
 import { MountFields } from "~/pages/volumes/VolumeFields";
 import { FieldRow } from "~/ui/Field";
-import { COMMAND, listOf } from "./codecs";
+import { COMMAND } from "./codecs";
 import { useElasticForm } from "./elastic";
 import { FormDialog } from "./FormDialog";
 import { HostPortsField } from "./HostPortsField";
@@ -32,7 +32,7 @@ export default function WorkloadElastic({ item, onClose }: { item: Cluster; onCl
       onClose={onClose}
     >
       <form.Text name="command" label="Command" as={COMMAND} optional mono />
-      <form.Text name="entrypoint" label="Entry point" as={listOf(" ", / /)} optional help mono />
+      <form.Text name="entrypoint" label="Entry point" as={COMMAND} optional help mono />
       <FieldRow>
         <form.Text name="runAs" label="User" optional placeholder="the image's" />
         <form.Text name="workingDirectory" label="Directory" optional placeholder="the image's" />

@@ -34,13 +34,23 @@ export function listOf(separator: string, pattern = /[\s,]+/): Codec<readonly st
   };
 }
 
-/** A command line. Plain words need no shell, which an image may lack. */
+/** A word of a command line without expansions: plain characters, single quotes and `\'`. */
+const WORD = /(?:[\w./:=,@%+-]|'[^']*'|\\')+/g;
+
+/** A command line. Plain and single-quoted words need no shell, which an image may lack. */
 export const COMMAND: Codec<readonly string[]> = {
   parse: (text) =>
-    /^(?!\s*\w+=)[\w ./:=,@%+-]*$/.test(text)
-      ? listOf(" ", / /).parse(text)
-      : ["/bin/sh", "-c", text],
-  format: (words) => words.join(" "),
+    /^\s*\w+=/.test(text) || text.replace(WORD, "").trim() !== ""
+      ? ["/bin/sh", "-c", text]
+      : (text.match(WORD) ?? []).map((word) => word.replace(/'([^']*)'|\\(')/g, "$1$2")),
+  format: (words) =>
+    words
+      .map((word, index) =>
+        /^[\w./:=,@%+-]+$/.test(word) && !(index === 0 && word.includes("="))
+          ? word
+          : `'${word.replaceAll("'", "'\\''")}'`,
+      )
+      .join(" "),
 };
 
 function numeric(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { SIZE, THOUSANDTHS, WHOLE, variables } from "~/forms/codecs";
+import { COMMAND, SIZE, THOUSANDTHS, WHOLE, variables } from "~/forms/codecs";
 import { isUnreadable } from "~/forms/request";
 import { DISK, PORT_PAIRS } from "./settings";
 
@@ -13,6 +13,13 @@ test("a port is TCP unless it says udp", () => {
   const ports = PORT_PAIRS.parse("53:53/tcp, 53:5353/udp 80:80");
   expect(ports.map(({ protocol }) => protocol)).toEqual(["tcp", "udp", "tcp"]);
   expect(PORT_PAIRS.format(ports)).toBe("53:53, 53:5353/udp, 80:80");
+});
+
+test("a command keeps its words when it is shown and read again", () => {
+  const words = ["sh", "-c", "echo 'a b' && exit $?", ""];
+  expect(COMMAND.parse(COMMAND.format(words))).toEqual(words);
+  expect(COMMAND.parse("node 'a b.js'")).toEqual(["node", "a b.js"]);
+  expect(COMMAND.parse("a && b")).toEqual(["/bin/sh", "-c", "a && b"]);
 });
 
 test("invalid text is recognised", () => {
