@@ -5,6 +5,7 @@ import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.PortItem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,6 +54,11 @@ record AppliedSettings(Path directory) {
                         .equals(setting.getValue().apply(wanted)))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Returns the ports that a container was created with; none if it has no record. */
+    List<PortItem> ports(String instance) throws InstanceException {
+        return find(instance).map(InstanceItem::getPortsList).orElse(List.of());
     }
 
     /** See {@link InstanceEngine#newerVersion}. */

@@ -320,6 +320,7 @@ public final class DockerEngine implements InstanceEngine {
         if (!image.equals(roots.image(instance.getId()))) {
             access.call("to delete the old disk", docker -> removeRoot(docker, instance.getId()));
         }
+        PublishedPorts.resetUdpFlows(programs, applied.ports(instance.getId()));
         applied.save(instance);
         access.call("to create the container", docker -> {
             // Its network must not be pruned before the container exists.
@@ -535,6 +536,7 @@ public final class DockerEngine implements InstanceEngine {
             networks.prune(docker);
             return removeRoot(docker, instance);
         });
+        PublishedPorts.resetUdpFlows(programs, applied.ports(instance));
         secrets.delete(instance);
         for (ScratchFile file : ScratchFile.values()) {
             SecretFile.delete(scratch(instance, file));

@@ -28,7 +28,7 @@ public final class PublishedPorts {
     /**
      * Makes the kernel forget the UDP flows to ports whose forwarding has just changed. It translates a flow as it did
      * the first packet, for as long as the client keeps sending. A client such as WireGuard, which keeps its source
-     * port, would otherwise never reach the new destination.
+     * port, would otherwise never reach a new destination, and would still reach one that has been closed.
      */
     public static void resetUdpFlows(HostPrograms programs, Collection<PortItem> ports) {
         ports.stream()

@@ -216,11 +216,12 @@ final class GuestNetwork {
     /** Removes everything that this class has set up, also for an earlier agent. */
     synchronized void disconnect() throws IOException {
         dnsmasq.stop();
-        published = Set.of();
         proxyArp.release();
         if (!cards.isEmpty() || NetworkDevice.find(tap).isPresent()) {
             table.delete();
         }
+        PublishedPorts.resetUdpFlows(programs, published);
+        published = Set.of();
         cards.values().forEach(ResourceKeeper::release);
         cards.clear();
         for (NetworkDevice device : NetworkDevice.startingWith(BridgeNames.PREFIX)) {
