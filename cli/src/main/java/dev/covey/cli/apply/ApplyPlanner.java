@@ -135,7 +135,9 @@ final class ApplyPlanner {
         if (change.kind() == DeclaredKind.CLUSTER
                 && change.action() instanceof PlannedChange.Create create
                 && OPTIONAL_PARTS.containsAll(pending)
-                && !create.values().path(Api.CreateClusterRequest.CREATE_BASTION).asBoolean(false)) {
+                && !create.values()
+                        .path(Api.CreateClusterRequest.CREATE_BASTION)
+                        .asBoolean(false)) {
             ObjectNode rest = create.values().deepCopy().remove(pending);
             if (pending.contains(Api.CreateClusterRequest.VOLUMES)) {
                 rest.put(Api.CreateClusterRequest.STATEFUL, true);

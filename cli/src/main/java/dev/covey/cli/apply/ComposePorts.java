@@ -50,7 +50,7 @@ final class ComposePorts {
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
     private ComposePorts(ComposeProject project, ComposeValue definition) {
-this.project = project;
+        this.project = project;
         this.definition = definition;
         definition.get("ports").items().forEach(this::read);
     }

@@ -1,11 +1,11 @@
 package dev.covey.cli.apply;
 
-import java.util.HashSet;
 import dev.covey.cli.api.Api;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

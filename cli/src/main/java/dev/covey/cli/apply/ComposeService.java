@@ -115,6 +115,11 @@ final class ComposeService {
         fields.put(CreateClusterRequest.SECRETS, secrets);
         fields.putIfAbsent(
                 CreateClusterRequest.MAX_SIZE, fields.computeIfAbsent(CreateClusterRequest.MIN_SIZE, _ -> 1));
+        // A service that had host ports or volumes scales again. Applying asks before that deletes its own disk.
+        if (project.isStateful(cluster)
+                && !definition.get("deploy").get("replicas").textOr("1").equals("1")) {
+            fields.putIfAbsent(CreateClusterRequest.STATEFUL, false);
+        }
         UNSET.forEach(project.exists("cluster", cluster) ? fields::putIfAbsent : fields::remove);
         project.declare("cluster", cluster, fields, definition);
         for (ComposeValue domain : extension.get("domains").items()) {

@@ -53,8 +53,8 @@ final class ReferenceCheck {
             String title = kind.title(reference.name());
             Optional<JsonNode> found = inventory.find(kind, reference.name());
             if (found.isEmpty()) {
- pending.add(reference.field());
-}
+                pending.add(reference.field());
+            }
             if (found.isEmpty() && !declared(kind).contains(reference.name()) && !isKept(manifest, reference)) {
                 Set<String> names = new HashSet<>(declared(kind));
                 names.addAll(inventory.all(kind).keySet());
