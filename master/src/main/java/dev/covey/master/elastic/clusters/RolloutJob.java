@@ -17,6 +17,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.LifecyclePolicy;
 import dev.covey.model.elastic.RolloutPolicy;
@@ -92,14 +93,11 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
             if (failure.isPresent()) {
                 boolean ofRelease = state.flatMap(s -> s.failedRelease(version)).isPresent();
                 logFailure(context, failure.get(), version, ofRelease);
-                boolean returns = spec.stateful() && spec.version() < version;
+                boolean returns =
+                        spec.version() < version && (spec.stateful() || hadOtherPort(resources, id, spec, version));
                 throw failed(
                         ofRelease ? "release_failed" : "rollout_given_up",
-                        failure.get().message()
-                                + (returns
-                                        ? awaitPreviousVersion(
-                                                context, id, spec.lifecycle().timeout(true))
-                                        : ""));
+                        failure.get().message() + (returns ? awaitPreviousVersion(context, id, spec) : ""));
             }
             Optional<String> end = state.flatMap(s -> end(spec, asked, s));
             if (end.isEmpty()) {
@@ -184,21 +182,35 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
         }
     }
 
+    private static boolean hadOtherPort(Resources resources, String cluster, ElasticSpec restored, int failedVersion) {
+        return new VersionHistory(resources.view(), cluster)
+                .find(failedVersion)
+                .filter(failed -> failed.port() != restored.listener().port())
+                .isPresent();
+    }
+
     /**
-     * A stateful cluster is down until its previous version runs again, and that may fail on what the other one has
-     * written. Returns a sentence to add to the failure if it does.
+     * After a rollback in place or of its port, a cluster is down until its previous version serves again. That may
+     * fail on what the other version has written. Returns a sentence to add to the failure if it does.
      */
-    private String awaitPreviousVersion(JobContext context, String cluster, Duration timeout)
+    private String awaitPreviousVersion(JobContext context, String cluster, ElasticSpec spec)
             throws InterruptedException {
         long since = clock.nanos();
         while (true) {
             ElasticState state = ElasticState.of(context.resources().view(), cluster)
                     .orElseThrow(() -> failed("not_found", "The cluster has been deleted."));
-            if (state.healthy() > 0) {
-                context.log("The previous version is healthy.");
+            boolean listens = !spec.usesWorkerBalancers()
+                    || context.resources().list(ElasticKinds.LOAD_BALANCER).stream()
+                            .map(Resource::spec)
+                            .anyMatch(each -> each.cluster().equals(cluster)
+                                    && each.drain().isEmpty()
+                                    && each.listener().port() == spec.listener().port());
+            if (state.healthy() > 0 && listens) {
+                String late = awaitBalancers(context, cluster);
+                context.log("The previous version is healthy" + (late.isEmpty() ? "." : late));
                 return "";
             }
-            if (clock.since(since).compareTo(timeout) >= 0) {
+            if (clock.since(since).compareTo(spec.lifecycle().timeout(true)) >= 0) {
                 return " The previous version is not healthy either. "
                         + state.status().why();
             }

@@ -14,11 +14,15 @@ import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.SpreadState;
 import dev.covey.master.guests.networks.IpAddressAllocator;
+import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Key;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.claims.Claim;
+import dev.covey.model.claims.ClaimUse;
+import dev.covey.model.claims.SharedPorts;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.EventSpec;
@@ -256,16 +260,28 @@ final class ElasticReconciler {
         return before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message));
     }
 
-    /** A version without a port has no load balancer. One whose port the failed version has removed gets it back. */
+    /** A version without a port has no load balancer. Any other gets back the port that the failed one has changed. */
     private ElasticSpec.ListenerSpec listenerOf(Version version) {
         ElasticSpec.ListenerSpec listener = spec.listener();
-        Optional<ClusterVersion> kept = versions.find(version.number());
-        if (spec.runsApplication() && listener.port() == 0 && kept.isPresent()) {
+        Optional<ClusterVersion> kept = versions.find(version.number())
+                .filter(each -> spec.runsApplication() && (listener.port() == 0 || canMoveBack(each.port())));
+        if (kept.isPresent()) {
             return listener.withPort(kept.get().port())
                     .withInstancePort(kept.get().instancePort());
         }
         int port = instancePort(version);
         return port == 0 ? listener.withPort(0) : listener.withInstancePort(port);
+    }
+
+    /** Port 80 is left out, because the protocol decides whether it is shared, and that is no part of a version. */
+    private boolean canMoveBack(int port) {
+        return !List.of(
+                                0,
+                                SharedPorts.HTTP,
+                                spec.listener().port(),
+                                spec.listener().tlsPort())
+                        .contains(port)
+                && ClaimRegistry.of(resources).isFree(Claim.Owner.of(cluster).port("", port, ClaimUse.BALANCER));
     }
 
     /** Returns the port that a version's instances listen on. In a cloud, all versions have the same. */
@@ -277,7 +293,7 @@ final class ElasticReconciler {
     }
 
     private ReconcilePlan save(ElasticState after, Optional<ClusterVersion.Failure> failure) {
-        versions.record(spec, after, failure, context.time(), builder);
+        versions.record(spec, before.proven(), after, failure, context.time(), builder);
         Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
         if (row.isEmpty() || !after.equals(before)) {
             builder.expect(

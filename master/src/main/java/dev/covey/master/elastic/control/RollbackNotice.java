@@ -81,6 +81,8 @@ public final class RollbackNotice {
         String why = instance.status()
                 .flatMap(InstanceStatus::lastExit)
                 .filter(InstanceExit::isCausedByInstance)
+                .filter(exit ->
+                        instance.spec().updatedAt().filter(exit.at()::isBefore).isEmpty())
                 .map(InstanceExit::message)
                 .orElseGet(() -> FailedChecks.why(resources, instance));
         String cause = why.isEmpty() ? "" : " %s: %s".formatted(instance.name(), why);

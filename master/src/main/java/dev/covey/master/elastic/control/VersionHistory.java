@@ -41,16 +41,21 @@ public record VersionHistory(StoreView view, String cluster) {
         return view.get(row(number)).map(VersionHistory::read);
     }
 
-    /** Records the current version and its outcome so far, and drops the oldest versions. */
+    /**
+     * Records the current version and its outcome so far, and drops the oldest versions.
+     *
+     * @param previous the last healthy version before this pass. A job's new version is healthy in its first pass
+     */
     void record(
             ElasticSpec spec,
+            Optional<ElasticState.Version> previous,
             ElasticState state,
             Optional<ClusterVersion.Failure> failure,
             Instant now,
             TransactionBuilder builder) {
         Optional<ClusterVersion> stored = find(spec.version());
         ClusterVersion known = stored.orElseGet(() -> ClusterVersion.of(
-                spec, state.proven().map(proven -> changes(proven, spec)).orElse(List.of()), now));
+                spec, previous.map(proven -> changes(proven, spec)).orElse(List.of()), now));
         boolean healthy = state.hasProven(spec.version());
         ClusterVersion next = known.withHealthy(healthy)
                 .withPort(spec.listener().port())

@@ -49,6 +49,24 @@ final class BackgroundWorkTest {
     }
 
     @Test
+    void aFailedVersionMovesItsPortBack() {
+        cluster.create("web", "{'port': 7002, 'rollout': {'mode': 'rolling'}}").pass(10);
+        cluster.patch("{'image': 'broken', 'port': 7001}");
+        cluster.pass(150);
+
+        assertThat(cluster.state().refused()).isEqualTo(2);
+        assertThat(cluster.wanted().listener().port()).isEqualTo(7002);
+    }
+
+    @Test
+    void theHistoryOfAJobSaysWhatHasChanged() {
+        cluster.create("web", "{'job': true}").pass(2).patch("{'image': 'two'}");
+
+        assertThat(new VersionHistory(cluster.pass(2).bench.resources().view(), "web").find(2))
+                .hasValueSatisfying(version -> assertThat(version.changes()).containsExactly("image"));
+    }
+
+    @Test
     void aJobNeverOverlapsItselfAndRaisesAnAlarmWhenItFails() {
         cluster.create("web", "{'cron': '* * * * *'}").pass(150);
         assertThat(cluster.placement()).containsOnlyKeys("web-run-1");
