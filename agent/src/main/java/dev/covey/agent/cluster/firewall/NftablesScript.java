@@ -35,10 +35,11 @@ final class NftablesScript {
     /** Priorities between -200 and -100 run after connection tracking and before destination NAT. */
     private static final List<Hook> HOOKS = List.of(
             new Hook(FirewallChain.INSTANCE_OUT, "prerouting priority -141", "iif lo accept"),
-            new Hook(
-                    FirewallChain.PUBLISHED,
-                    "prerouting priority -140",
-                    "iif lo accept\nfib daddr type != local accept"),
+            // A guest's query is for its name server, even if an instance publishes port 53.
+            new Hook(FirewallChain.PUBLISHED, "prerouting priority -140", """
+                    iif lo accept
+                    fib daddr type != local accept
+                    iifname "cvy-*" meta l4proto { tcp, udp } th dport 53 accept"""),
             // The rule for containers' DNS does not match a query that has been redirected to another port.
             new Hook(FirewallChain.NODE_IN, "input priority 10", """
                     iif lo accept

@@ -43,7 +43,7 @@ final class DeployTest {
                 user: "33"
                 working_dir: /www
                 shm_size: 1m
-                ulimits: {nofile: 512, nproc: 4096}
+                ulimits: {nofile: {soft: 512, hard: 600}, nproc: 4096}
                 entrypoint: [sh, -c]
                 command:
                   - while sleep 1; do echo "$$(busybox id -u) in $$PWD, $$(ulimit -n) files:"
@@ -268,8 +268,11 @@ final class DeployTest {
         awaitDatagram("one");
         assertThat(covey("instance create other --image socat --port 53:53/udp" + echo))
                 .contains("Port 53/udp of node 'one' is in use by cluster 'dns'");
+        write("[OPTIONS]\nenable: 1\n[CLUSTER dns]\nIN ACCEPT -p udp -dport 53 -source " + master.address());
+        machines.covey(master, "firewall apply /root/shop.yaml");
+        VpnTestCluster.until("the rules are confirmed", () -> machines.exit(master, "firewall confirm --force") == 0);
         assertThat(covey("instance exec app-queue-1 -- busybox nslookup queue."))
-                .as("the network's own name server is not taken over")
+                .as("neither the port nor its rules affect the network's own name server")
                 .endsWith("exit 0\n");
 
         assertThat(covey("cluster rollout dns --env WORD=two --min-ready 1")).endsWith("exit 0\n");
