@@ -17,6 +17,8 @@ import tools.jackson.databind.JsonNode;
 /** Calls the local Podman or Docker, with a connection for each request, and translates its errors. Thread-safe. */
 final class DockerConnection {
 
+    private static final int ALL_LINES = 100_000;
+
     private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *(\\S+)");
 
     private final Connector engine;
@@ -76,10 +78,13 @@ final class DockerConnection {
                 .query("filters", Json.text(Map.of("label", List.of(DockerEngine.NODE + "=" + node))));
     }
 
-    /** Starts a request for the last lines of a container's log. */
+    /**
+     * Starts a request for the last lines of a container's log. Podman 4.3 loses output without a final newline when it
+     * counts lines, so it does not count if the caller wants everything. The log's size is limited anyway.
+     */
     EngineRequest log(String instance, int lines) {
         return container("GET", instance, "/logs")
-                .query("tail", lines)
+                .query("tail", lines < ALL_LINES ? String.valueOf(lines) : "all")
                 .query("stdout", true)
                 .query("stderr", true);
     }

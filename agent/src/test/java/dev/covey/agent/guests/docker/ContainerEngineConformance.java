@@ -223,6 +223,18 @@ abstract class ContainerEngineConformance {
     }
 
     @Test
+    void aCompleteLogHasOutputWithoutAFinalNewline() throws Exception {
+        start(instance("terse", "printf 42").build());
+        ReadLog complete = ReadLog.newBuilder().setLines(100_000).build();
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            LastOutput out = new LastOutput();
+            engine().operations(tasks).readLog("terse", complete, out);
+            return out.text().contains("42");
+        });
+    }
+
+    @Test
     void aContainerGainsNoPrivilegesAndIsOnCoveysBridge() throws Exception {
         start(instance("plain", IDLE).build());
         start(instance("sudo", IDLE).addCapabilities("NEW_PRIVILEGES").build());
