@@ -56,6 +56,12 @@ public final class WaitOptions {
                 }
             } catch (IOException e) {
                 options.output().note("The event stream was interrupted; reconnecting.");
+            } catch (CliException e) {
+                // What the command has started goes on, so it must not report that nothing was changed.
+                throw tries > 0 && e.exit() == ExitCode.UNAVAILABLE
+                        ? new CliException(
+                                ExitCode.UNKNOWN, e.getMessage() + " The work may go on; see 'covey operations'.")
+                        : e;
             }
         }
         if (!clock.instant().isBefore(end)) {
