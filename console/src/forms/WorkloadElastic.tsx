@@ -15,7 +15,7 @@ export default function WorkloadElastic({ item, onClose }: { item: Cluster; onCl
   const single = item.elastic?.maxSize === 1;
   return (
     <FormDialog
-      title={`Workload of ${item.name}`}
+      title={`Command and volumes of ${item.name}`}
       description={
         job
           ? "The next run uses these settings."
