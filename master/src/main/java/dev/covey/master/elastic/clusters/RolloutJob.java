@@ -93,8 +93,10 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
             if (failure.isPresent()) {
                 boolean ofRelease = state.flatMap(s -> s.failedRelease(version)).isPresent();
                 logFailure(context, failure.get(), version, ofRelease);
-                boolean returns =
-                        spec.version() < version && (spec.stateful() || hadOtherPort(resources, id, spec, version));
+                // A job has no instance that could become healthy again.
+                boolean returns = spec.version() < version
+                        && !spec.jobs().job()
+                        && (spec.stateful() || hadOtherPort(resources, id, spec, version));
                 throw failed(
                         ofRelease ? "release_failed" : "rollout_given_up",
                         failure.get().message() + (returns ? awaitPreviousVersion(context, id, spec) : ""));
