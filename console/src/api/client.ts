@@ -9,7 +9,7 @@ interface CallOptions<M = Method, Q = unknown, B = unknown> {
   query?: Q;
   /** Sent as JSON, unless it is a Blob. */
   body?: B;
-  /** Refuse with `moved` when the resource is no longer at this revision. */
+  /** Refuse with `revision_mismatch` unless the resource is at this revision. */
   ifMatch?: number;
   /** Makes a write repeatable: the same id is applied at most once. */
   requestId?: string;

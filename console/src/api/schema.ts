@@ -3892,7 +3892,7 @@ export interface Paths {
       answer: SplitList;
     };
   };
-  "split-lists/{splitlist}": {
+  "split-lists/{splitList}": {
     GET: { answer: SplitList };
     PATCH: {
       query: { plan?: boolean; destroyData?: boolean };
@@ -3901,7 +3901,7 @@ export interface Paths {
     };
     DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
-  "split-lists/{splitlist}:refresh": {
+  "split-lists/{splitList}:refresh": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: SplitList };
   };
   "split-lists:bulk": {
@@ -3970,7 +3970,7 @@ export interface Paths {
       answer: UserPlan;
     };
   };
-  "plans/{userplan}": {
+  "plans/{userPlan}": {
     GET: { answer: UserPlan };
     PATCH: {
       query: { plan?: boolean; destroyData?: boolean };
@@ -4723,7 +4723,7 @@ export interface Paths {
       answer: BulkResult;
     };
   };
-  "clouds/{cloud}/offer": {
+  "clouds/{cloud}/inventory": {
     GET: { answer: ProjectInventory };
   };
   "loadbalancers": {
@@ -4739,10 +4739,10 @@ export interface Paths {
       answer: LoadBalancerList;
     };
   };
-  "loadbalancers/{loadbalancer}": {
+  "loadbalancers/{loadBalancer}": {
     GET: { answer: LoadBalancer };
   };
-  "loadbalancers/{loadbalancer}/log": {
+  "loadbalancers/{loadBalancer}/log": {
     GET: { query: { lines?: number; follow?: boolean }; answer: ReadableStream };
   };
 }

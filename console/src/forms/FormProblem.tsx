@@ -38,7 +38,7 @@ export function FormProblem(props: {
       </Notice>
     );
   }
-  if (problem.code === "moved" && onOverwrite !== undefined) {
+  if (problem.code === "revision_mismatch" && onOverwrite !== undefined) {
     return (
       <Notice
         tone="warn"

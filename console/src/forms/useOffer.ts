@@ -44,7 +44,7 @@ export function useOffer(cloud: string): Offer {
 export function useCloudOffer(cloud: string) {
   return useQuery({
     queryKey: ["offer", cloud],
-    queryFn: ({ signal }) => call(apiPath("clouds/{cloud}/offer", cloud), { signal }),
+    queryFn: ({ signal }) => call(apiPath("clouds/{cloud}/inventory", cloud), { signal }),
     enabled: cloud !== "",
     staleTime: 60_000,
   });

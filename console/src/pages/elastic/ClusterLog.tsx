@@ -34,7 +34,7 @@ function sourcesOf({ elastic }: ElasticCluster): Source[] {
       name: `access@${nodeName}`,
       state: "Running",
       leaving: false,
-      url: urlOf(apiPath("loadbalancers/{loadbalancer}/log", id), { follow: true }),
+      url: urlOf(apiPath("loadbalancers/{loadBalancer}/log", id), { follow: true }),
     }));
   return [...balancers, ...instances];
 }

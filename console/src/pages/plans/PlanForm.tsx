@@ -29,7 +29,7 @@ export function NewPlan({ onClose }: Closes) {
 
 export function EditPlan({ item, onClose }: { item: UserPlan; onClose(): void }) {
   const form = useEditForm("UpdatePlanRequest", item);
-  const edit = usePatch(item, apiPath("plans/{userplan}", item.id), onClose);
+  const edit = usePatch(item, apiPath("plans/{userPlan}", item.id), onClose);
   return (
     <FormDialog
       scope="other"

@@ -23,5 +23,5 @@ export const { List, Item } = kindPages<UserPlan>({
   ],
   facts: [{ name: "Addresses at once", of: (plan) => plan.addressLimit || "No limit" }],
   create: { label: "New plan", form: NewPlan },
-  actions: [editAction(EditPlan), removeAtOnce((id) => apiPath("plans/{userplan}", id))],
+  actions: [editAction(EditPlan), removeAtOnce((id) => apiPath("plans/{userPlan}", id))],
 });

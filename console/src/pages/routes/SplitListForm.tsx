@@ -31,7 +31,7 @@ export function NewSplitList({ onClose }: { onClose(): void }) {
 
 export function EditSplitList({ item, onClose }: { item: SplitList; onClose(): void }) {
   const form = useEditForm("UpdateSplitListRequest", item);
-  const edit = useEdit("split-lists", item, apiPath("split-lists/{splitlist}", item.id), onClose);
+  const edit = useEdit("split-lists", item, apiPath("split-lists/{splitList}", item.id), onClose);
   return (
     <FormDialog
       scope="other"

@@ -39,7 +39,7 @@ export const { List: SplitLists, Item } = kindPages<SplitList>({
   create: { label: "New split list", form: NewSplitList },
   actions: [
     editAction(EditSplitList),
-    removeAtOnce((id) => apiPath("split-lists/{splitlist}", id)),
+    removeAtOnce((id) => apiPath("split-lists/{splitList}", id)),
   ],
 });
 
@@ -47,7 +47,7 @@ function Downloaded({ list }: { list: SplitList }) {
   const { downloadedAt, error, skippedLines, runningInEpoch } = list.status;
   const reason = useWriteReason();
   const refresh = () =>
-    call(apiPath("split-lists/{splitlist}:refresh", list.id), { method: "POST" }).catch(
+    call(apiPath("split-lists/{splitList}:refresh", list.id), { method: "POST" }).catch(
       (problem: unknown) => warn(`${list.name} is not refreshed`, asProblem(problem).detail),
     );
   return (

@@ -87,7 +87,7 @@ public sealed interface Problem {
     record RevisionMismatch(Key key, long expected, long found) implements Problem {
         @Override
         public String code() {
-            return "moved";
+            return "revision_mismatch";
         }
 
         @Override

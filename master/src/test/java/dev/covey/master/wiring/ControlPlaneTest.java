@@ -183,7 +183,7 @@ class ControlPlaneTest {
         assertThat(agent.closed).isTrue();
         var refused = agent.received.getFirst().getRefused();
         assertThat(refused.getCode()).isEqualTo("not_active");
-        assertThat(refused.getForEver()).isFalse();
+        assertThat(refused.getPermanent()).isFalse();
         assertThat(refused.getMasters().getMastersList())
                 .extracting(m -> m.getId() + " " + m.getActive())
                 .containsExactly("m1 true", "m2 false");

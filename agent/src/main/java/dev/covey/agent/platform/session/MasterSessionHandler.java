@@ -293,7 +293,7 @@ public final class MasterSessionHandler {
     }
 
     private SessionOutcome refused(Refused refused) {
-        if (refused.getForEver()) {
+        if (refused.getPermanent()) {
             return new SessionOutcome.Removed(refused.getCode(), refused.getMessage());
         }
         if (refused.getCode().equals(RefusalCodes.DUPLICATE_NODE)) {

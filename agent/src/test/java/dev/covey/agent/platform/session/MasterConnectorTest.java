@@ -224,7 +224,7 @@ final class MasterConnectorTest {
                         .setRefused(Refused.newBuilder()
                                 .setCode("removed")
                                 .setMessage("The node was removed.")
-                                .setForEver(true))));
+                                .setPermanent(true))));
         pass(Duration.ofMinutes(10));
         assertThat(removals).containsExactly("The node was removed.");
         assertThat(masters.dialled).containsExactly("m1");

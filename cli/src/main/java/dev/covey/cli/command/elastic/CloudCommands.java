@@ -27,7 +27,7 @@ public final class CloudCommands {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.") String name) {
         Api.Cloud cloud = Api.Cloud.of(options.client().get(ApiRequests.of(ALL, name)));
-        ApiReply offer = options.client().get(ApiRequests.of(ALL, name) + "/offer");
+        ApiReply offer = options.client().get(ApiRequests.of(ALL, name) + "/inventory");
         List<Column> offered = new ArrayList<>();
         offer.json().forEachEntry((kind, items) -> {
             ArrayNode names = cloud.object().putArray(kind);

@@ -25,7 +25,7 @@ public record AccessLogEndpoint(StoreReader reader, NodeRequestBroker broker) {
     /** Returns the endpoint. */
     public ApiEndpoint endpoint() {
         return new ApiEndpoint(
-                HttpRoute.of(RequestMethod.GET, SELF + "/loadbalancers/{loadbalancer}/log"),
+                HttpRoute.of(RequestMethod.GET, SELF + "/loadbalancers/{loadBalancer}/log"),
                 AccessLevel.VIEWER,
                 ForwardingPolicy.ACTIVE,
                 EndpointDoc.reads("loadbalancers", "Streams a load balancer's access log.", SseWriter.TYPE)
@@ -34,7 +34,7 @@ public record AccessLogEndpoint(StoreReader reader, NodeRequestBroker broker) {
     }
 
     private ApiResponse log(ApiCall call) {
-        var balancer = reader.local().find(ElasticKinds.LOAD_BALANCER, call.variable("loadbalancer"));
+        var balancer = reader.local().find(ElasticKinds.LOAD_BALANCER, call.variable("loadBalancer"));
         var what = ReadAccessLog.newBuilder().setBalancer(balancer.id()).setLog(LogQuery.of(call));
         var request =
                 broker.ask(balancer.spec().node(), NodeRequest.newBuilder().setReadAccessLog(what));

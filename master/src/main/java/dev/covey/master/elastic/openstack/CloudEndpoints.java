@@ -91,13 +91,13 @@ public final class CloudEndpoints {
                                 Column.of("Public network", "publicNetwork").detail(),
                                 Column.of("DNS zone", "dnsZone").detail()),
                 ApiEndpoint.reads(
-                        ONE + "/offer",
+                        ONE + "/inventory",
                         AccessLevel.OPERATOR,
                         EndpointDoc.reads(
                                 TAG,
                                 "Lists the cloud's resources that elastic clusters can use.",
                                 ProjectInventory.class),
-                        this::offer));
+                        this::inventory));
     }
 
     /** The credentials are needed until the last stack is gone, which is after its cluster. */
@@ -114,7 +114,7 @@ public final class CloudEndpoints {
         return change.delete(cloud);
     }
 
-    private ApiResponse offer(ApiCall call) {
+    private ApiResponse inventory(ApiCall call) {
         var cloud = executor.reading(call).resources().find(ElasticKinds.CLOUD, call.variable("cloud"));
         return ApiResponse.json(Json.tree(keeper.inventory(cloud)));
     }

@@ -75,9 +75,9 @@ public final class AgentSession {
     }
 
     /** Sends a refusal and closes the session. */
-    public void refuse(String code, String message, boolean forEver, @Nullable Masters masters) {
+    public void refuse(String code, String message, boolean permanent, @Nullable Masters masters) {
         Refused.Builder refused =
-                Refused.newBuilder().setCode(code).setMessage(message).setForEver(forEver);
+                Refused.newBuilder().setCode(code).setMessage(message).setPermanent(permanent);
         if (masters != null) {
             refused.setMasters(masters);
         }

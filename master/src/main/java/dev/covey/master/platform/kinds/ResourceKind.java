@@ -31,12 +31,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -94,7 +96,9 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         this.type = type;
         this.view = view;
         path = ApiEndpoint.SELF + "/" + type.kind().plural();
-        itemPath = "{%s}".formatted(type.kind().word().replace("-", ""));
+        itemPath = Pattern.compile("-(.)")
+                .matcher("{" + type.kind().word() + "}")
+                .replaceAll(dash -> dash.group(1).toUpperCase(Locale.ROOT));
     }
 
     /**

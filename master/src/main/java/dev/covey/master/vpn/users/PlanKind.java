@@ -24,7 +24,7 @@ public final class PlanKind {
     public static ResourceKind<PlanSpec, NoStatus> declare() {
         return ResourceKind.of(VpnKinds.PLAN, UserPlanView.class, UserPlanView::of)
                 // Generated clients cannot tell a path variable "plan" from the query parameter for dry runs.
-                .at(ApiEndpoint.SELF + "/plans", "{userplan}")
+                .at(ApiEndpoint.SELF + "/plans", "{userPlan}")
                 .openToResellers()
                 .settings(ResourceSettings.of(PlanSpec.class))
                 .afterCreation("Use it with: covey user create NAME --on-plan %s")

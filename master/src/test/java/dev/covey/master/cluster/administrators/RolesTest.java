@@ -55,7 +55,7 @@ final class RolesTest {
                     ".* ~/(instances|instance-imports|images|flavors|keypairs|secrets|networks|domains|volumes).*",
                     ".* /v1/clusters(/x/x(:rollback|:run|/domains.*)?)?",
                     ".* ~/backup-repositories/x(:verify|/backups.*)",
-                    "GET ~/clouds/x/offer",
+                    "GET ~/clouds/x/inventory",
                     "POST ~/operations(/x:cancel|:bulk)"));
 
     private final ApiFixture fixture = new ApiFixture();

@@ -66,7 +66,7 @@ final class CloudClustersTest {
         }
         assertThat(root.get(CLOUDS).json().path("items")).isEmpty();
         added();
-        assertThat(root.get(CLOUDS + "/north/offer").text()).contains("app-v1", "small");
+        assertThat(root.get(CLOUDS + "/north/inventory").text()).contains("app-v1", "small");
         assertThat(root.delete(CLOUDS + "/north").status()).isEqualTo(204);
     }
 

@@ -135,7 +135,7 @@ class DispatchSessionTest {
 
         assertThat(stranger.refusals()).containsExactly("removed");
         assertThat(stranger.closed).isTrue();
-        assertThat(agent.received.getLast().getRefused().getForEver()).isTrue();
+        assertThat(agent.received.getLast().getRefused().getPermanent()).isTrue();
         assertThat(agent.closed).isTrue();
     }
 

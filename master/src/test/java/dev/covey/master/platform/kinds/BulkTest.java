@@ -61,7 +61,7 @@ final class BulkTest {
                 .asLong();
         String revoke = "{'action':'revoke','items':[{'name':'anna','revision':%d}]}".formatted(revision);
         assertThat(outcomes(bulk(BULK, revoke))).containsExactly("changed");
-        assertThat(outcomes(bulk(BULK, revoke))).containsExactly("moved");
+        assertThat(outcomes(bulk(BULK, revoke))).containsExactly("revision_mismatch");
     }
 
     @Test
