@@ -1,10 +1,18 @@
 package dev.covey.model;
 
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Validates the fields of records and API inputs. Each failure is thrown as a {@link Problem.Invalid}. */
+/**
+ * Validates the fields of records and API inputs. Each failure is thrown as a {@link Problem.Invalid}.
+ *
+ * <p>The checks are for input. Stored data may be older than a check, so it is decoded {@linkplain #tolerating without
+ * them}. A constructor of a stored record must therefore also finish after a check has failed.
+ */
 public final class FieldChecks {
 
     /** Maximum length of an id. */
@@ -14,7 +22,41 @@ public final class FieldChecks {
     private static final Pattern HOST =
             Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?|[0-9A-Fa-f:.]{2,45}");
 
+    private static final ScopedValue<Predicate<Problem>> TOLERATED = ScopedValue.newInstance();
+
     private FieldChecks() {}
+
+    /** Runs work on this thread. Within it, a failed check returns normally if the predicate accepts its problem. */
+    public static <T> T tolerating(Predicate<Problem> tolerated, Supplier<T> work) {
+        return ScopedValue.where(TOLERATED, tolerated).call(work::get);
+    }
+
+    /**
+     * Runs steps as one check, which ends at its first failure. Use it for a parser, which cannot continue after one.
+     */
+    public static void asOne(Runnable steps) {
+        try {
+            ScopedValue.where(TOLERATED, _ -> false).run(steps);
+        } catch (ProblemException e) {
+            fail(e.problem());
+        }
+    }
+
+    /** Returns a text in the form that its parser prints. A stored text that the parser refuses stays as it is. */
+    public static String normalized(String text, Function<String, ?> parser) {
+        try {
+            return tolerating(_ -> false, () -> String.valueOf(parser.apply(text)));
+        } catch (ProblemException e) {
+            fail(e.problem());
+            return text;
+        }
+    }
+
+    private static void fail(Problem problem) {
+        if (!TOLERATED.isBound() || !TOLERATED.get().test(problem)) {
+            throw new ProblemException(problem);
+        }
+    }
 
     /**
      * Throws unless the condition holds.
@@ -23,7 +65,7 @@ public final class FieldChecks {
      */
     public static void require(boolean holds, String field, String reason) {
         if (!holds) {
-            throw new ProblemException(new Problem.Invalid(field, reason));
+            fail(new Problem.Invalid(field, reason));
         }
     }
 
@@ -34,7 +76,7 @@ public final class FieldChecks {
      */
     public static void that(boolean holds, String field, String allowed, Object found) {
         if (!holds) {
-            throw invalid(field, allowed, found);
+            fail(invalid(field, allowed, found));
         }
     }
 
@@ -69,7 +111,7 @@ public final class FieldChecks {
     /** Validates that a string has no control characters and a length, in code points. */
     public static void text(String field, String value, int least, int most) {
         if (length(value) < least || length(value) > most || !all(value, c -> !Character.isISOControl(c))) {
-            throw invalid(field, least + "-" + most + " characters without control characters", value);
+            fail(invalid(field, least + "-" + most + " characters without control characters", value));
         }
     }
 
@@ -86,7 +128,7 @@ public final class FieldChecks {
     /** Validates that a number is within an inclusive range. */
     public static void range(String field, long value, long least, long most) {
         if (value < least || value > most) {
-            throw invalid(field, "a number from " + least + " to " + most, value);
+            fail(invalid(field, "a number from " + least + " to " + most, value));
         }
     }
 
@@ -99,13 +141,12 @@ public final class FieldChecks {
     /** Validates that a count does not exceed a maximum. */
     public static void maxCount(String field, int count, int most) {
         if (count > most) {
-            throw new ProblemException(
-                    new Problem.Invalid(field, "can have at most " + most + " entries, not " + count + "."));
+            fail(new Problem.Invalid(field, "can have at most " + most + " entries, not " + count + "."));
         }
     }
 
-    private static ProblemException invalid(String field, String allowed, Object found) {
-        return new ProblemException(new Problem.Invalid(field, allowed, shown(found)));
+    private static Problem invalid(String field, String allowed, Object found) {
+        return new Problem.Invalid(field, allowed, shown(found));
     }
 
     /** Every row that is read passes through these checks, and a stream of code points takes several times as long. */

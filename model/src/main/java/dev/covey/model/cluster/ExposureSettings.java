@@ -32,7 +32,7 @@ public record ExposureSettings(
     public ExposureSettings {
         subscriptionUrls = subscriptionUrls.stream().distinct().toList();
         FieldChecks.maxCount("subscriptionUrls", subscriptionUrls.size(), MAX_URLS);
-        subscriptionUrls.forEach(SubscriptionUrl::parse);
+        subscriptionUrls.forEach(url -> FieldChecks.asOne(() -> SubscriptionUrl.parse(url)));
         FieldChecks.range("subscriptionPort", subscriptionPort, 0, 65535);
         FieldChecks.require(
                 subscriptionPort == 0 || !subscriptionUrls.isEmpty(),
@@ -41,14 +41,16 @@ public record ExposureSettings(
         consoleNetworks = checked("consoleNetworks", consoleNetworks);
         trustedProxies = checked("trustedProxies", trustedProxies);
         FieldChecks.require(
-                blocks(trustedProxies).stream().allMatch(block -> block.bits() >= MIN_PROXY_BITS),
+                trustedProxies.stream()
+                        .flatMap(text -> CidrBlock.tryParse(text).stream())
+                        .allMatch(block -> block.bits() >= MIN_PROXY_BITS),
                 "trustedProxies",
                 "cannot include every address, or a range larger than /7: any client in it could choose its own.");
     }
 
     private static List<String> checked(String field, List<String> networks) {
         FieldChecks.maxCount(field, networks.size(), MAX_NETWORKS);
-        networks.forEach(network -> CidrBlock.parse(field, network));
+        FieldChecks.asOne(() -> networks.forEach(network -> CidrBlock.parse(field, network)));
         return networks.stream().distinct().toList();
     }
 

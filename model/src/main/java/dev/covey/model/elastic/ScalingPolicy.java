@@ -88,7 +88,7 @@ public record ScalingPolicy(
                 scaleInThreshold >= 0 && scaleInThreshold < scaleOutThreshold,
                 "scaleInThreshold",
                 "must be a fraction from 0 to less than the scale-out threshold, " + scaleOutThreshold + ".");
-        FieldChecks.range("scaleBy", capacityOf(scaleBy), 1, MAX_CAPACITY);
+        FieldChecks.asOne(() -> FieldChecks.range("scaleBy", capacityOf(scaleBy), 1, MAX_CAPACITY));
         FieldChecks.that(
                 fixedSize == 0 || (fixedSize >= minSize && fixedSize <= maxSize),
                 "fixedSize",
@@ -96,14 +96,14 @@ public record ScalingPolicy(
                 fixedSize);
         FieldChecks.maxCount("schedules", schedules.size(), MAX_PERIODS);
         schedules = schedules.stream()
-                .map(text -> ScalingWindow.parse(text).toString())
+                .map(text -> FieldChecks.normalized(text, ScalingWindow::parse))
                 .toList();
+        int most = maxSize;
         for (String each : schedules) {
-            int then = ScalingWindow.parse(each).least();
-            FieldChecks.require(
-                    then <= maxSize,
+            FieldChecks.asOne(() -> FieldChecks.require(
+                    ScalingWindow.parse(each).least() <= most,
                     "schedules",
-                    "cannot ask for more instances than the maximum size, " + maxSize + ".");
+                    "cannot ask for more instances than the maximum size, " + most + "."));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.model.guests;
 
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
@@ -20,7 +21,7 @@ public record NetworkSpec(
         @Setting(computed = true, fixed = true) String range) implements ResourceSpec, Claimant {
 
     public NetworkSpec {
-        range = PrivateSubnet.parse(range).toString();
+        range = FieldChecks.normalized(range, PrivateSubnet::parse);
     }
 
     /** Returns the parsed address range. */

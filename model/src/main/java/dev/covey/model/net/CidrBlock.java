@@ -49,10 +49,10 @@ public record CidrBlock(InetAddress address, int bits) {
     public static void checkAllowList(String field, List<String> networks) {
         FieldChecks.maxCount(field, networks.size(), 32);
         for (String network : networks) {
-            FieldChecks.require(
+            FieldChecks.asOne(() -> FieldChecks.require(
                     !parse(field, network).address().isLinkLocalAddress(),
                     field,
-                    "cannot include a link-local range, where clouds serve the machine's credentials.");
+                    "cannot include a link-local range, where clouds serve the machine's credentials."));
         }
     }
 

@@ -101,7 +101,9 @@ public record InboundSettings(
         split.checkList(splitList);
         advertise = List.copyOf(advertise);
         checkNames(stack.security(), site.masquerade(), tls.serverNames());
-        checkAdvertised(advertise, stack, acceptedNames(tls.serverNames(), site.masquerade()));
+        List<String> advertised = advertise;
+        FieldChecks.asOne(
+                () -> checkAdvertised(advertised, stack, acceptedNames(tls.serverNames(), site.masquerade())));
         boolean reality = stack.security() == ProtocolStack.Security.REALITY;
         boolean hasRealityKeys = keys.privateKey().isPresent()
                 || !keys.shortIds().orElse(List.of()).isEmpty();
@@ -137,7 +139,7 @@ public record InboundSettings(
 
         if (security == ProtocolStack.Security.REALITY) {
             FieldChecks.require(!masquerade.isEmpty(), "masquerade", "is required.");
-            HostPort.parse("masquerade", masquerade, 443);
+            FieldChecks.asOne(() -> HostPort.parse("masquerade", masquerade, 443));
         } else {
             boolean tls = security == ProtocolStack.Security.TLS;
             FieldChecks.require(masquerade.isEmpty(), "masquerade", "is only for Reality.");
