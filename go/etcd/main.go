@@ -30,6 +30,7 @@ var (
 	election = flag.Uint("election-timeout", 2000, "in milliseconds")
 	from     = flag.String("from", "", "restore: the data directory to read")
 	bump     = flag.Uint64("bump-revision", 0, "restore: what to add to the revision")
+	actAs    = flag.String("act-as", "", "the minor version of etcd that the cluster may use")
 )
 
 func main() {
@@ -39,6 +40,7 @@ func main() {
 	wal.SegmentSizeBytes = 8 << 20
 	switch flag.Arg(0) {
 	case "serve":
+		limitVersion(*dataDir, *actAs)
 		if wal.Exist(datadir.ToWALDir(*dataDir)) {
 			finishRemoval(*dataDir)
 			trimDatabase(datadir.ToBackendFileName(*dataDir))

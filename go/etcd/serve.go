@@ -72,7 +72,7 @@ type maintenance struct {
 func (m *maintenance) Status(context.Context, *pb.StatusRequest) (*pb.StatusResponse, error) {
 	m.idleSeconds.Store(0)
 	status := &pb.StatusResponse{
-		Version:          version.Version,
+		Version:          version.Cluster(version.Version),
 		Leader:           m.member.Lead(),
 		RaftTerm:         m.member.Term(),
 		RaftAppliedIndex: m.member.AppliedIndex(),

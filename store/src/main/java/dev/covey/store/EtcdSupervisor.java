@@ -1,6 +1,7 @@
 package dev.covey.store;
 
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.DatabaseVersion;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.runtime.time.Clock;
@@ -12,8 +13,11 @@ import dev.covey.store.proto.MemberEntry;
 import dev.covey.store.proto.MemberStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +44,7 @@ final class EtcdSupervisor {
     private long startedAt;
     private long answeredAt;
     private long ledAt;
+    private String raisedVersion = "";
     private int starts;
     private int crashes;
     private boolean restartedWithoutLeader;
@@ -134,11 +139,16 @@ final class EtcdSupervisor {
         List<String> flags = new ArrayList<>();
         flags.add("--election-timeout=" + local.record.electionTimeout().toMillis());
         if (directory.hasData()) {
+            flags.add("--act-as="
+                    + newer(
+                            raisedVersion,
+                            leader.map(MemberStatus::getEtcdVersion).orElse("")));
             countCrash();
         } else if (local.config.mode() == StoreConfig.Mode.FOUNDER
                 && local.record.membership().memberId() == 0) {
             flags.add("--token=" + ids.id());
         } else if (leader.filter(this::admits).isPresent()) {
+            flags.add("--act-as=" + leader.orElseThrow().getEtcdVersion());
             flags.add("--join="
                     + String.join(",", leader.orElseThrow().getMembersMap().keySet()));
         } else {
@@ -196,6 +206,7 @@ final class EtcdSupervisor {
             restartedWithoutLeader = false;
             starts = crashes;
             applyElectionTimeout();
+            applyVersion();
         } else if (local.voters().size() == 2
                 && !restartedWithoutLeader
                 && clock.since(ledAt).compareTo(local.record.electionTimeout().multipliedBy(3)) > 0) {
@@ -205,24 +216,46 @@ final class EtcdSupervisor {
         }
     }
 
-    /** etcd reads its timeouts at the start. Voters restart in the order of their ids, leader last. */
     private void applyElectionTimeout() {
         Duration wanted = wantedTimeout();
         local.setWantedTimeout(wanted);
         if (wanted.isZero() || wanted.equals(local.record.electionTimeout())) {
             return;
         }
-        boolean ownTurn = local.voters().stream()
-                .filter(node -> !local.leader().equals(Optional.of(node)))
-                .filter(node -> local.leads() || node.compareTo(local.node()) < 0)
-                .map(peers::state)
-                .filter(PeerState::isConnected)
-                .allMatch(peer -> peer.caughtUp() && peer.status().getElectionTimeoutMillis() == wanted.toMillis());
-        if (ownTurn) {
+        if (mayRestart(peer -> peer.getElectionTimeoutMillis() == wanted.toMillis())) {
             LOG.info("restarting etcd with an election timeout of {} ms", wanted.toMillis());
             stop();
             local.record.setElectionTimeout(wanted);
         }
+    }
+
+    private void applyVersion() {
+        MemberStatus own = local.status();
+        String allowed =
+                DatabaseVersion.of(new KeySpaceView(local.mirror.keys())).orElse("");
+        if (own.getRunning()
+                && !newer(own.getEtcdVersion(), allowed).equals(own.getEtcdVersion())
+                && mayRestart(peer -> peer.getEtcdVersion().equals(allowed))) {
+            LOG.info("restarting etcd as version {}", allowed);
+            stop();
+            raisedVersion = allowed;
+        }
+    }
+
+    /** Takes versions such as 3.9 and 3.10, or an empty text for none. */
+    private static String newer(String one, String other) {
+        return Collections.max(
+                List.of(one, other), Comparator.comparingInt(String::length).thenComparing(text -> text));
+    }
+
+    /** etcd reads its settings at the start. Voters restart in the order of their ids, leader last. */
+    private boolean mayRestart(Predicate<MemberStatus> hasRestarted) {
+        return local.voters().stream()
+                .filter(node -> !local.leader().equals(Optional.of(node)))
+                .filter(node -> local.leads() || node.compareTo(local.node()) < 0)
+                .map(peers::state)
+                .filter(PeerState::isConnected)
+                .allMatch(peer -> peer.caughtUp() && hasRestarted.test(peer.status()));
     }
 
     /** Returns zero if it is not known. */

@@ -147,6 +147,7 @@ final class LocalMember implements PeerNetwork.Owner {
                     .orElse("");
             raft = raft.toBuilder()
                     .setRunning(true)
+                    .setEtcdVersion(status.getVersion())
                     .setLeader(leader)
                     .setTerm(status.getRaftTerm())
                     .setCommitted(status.getRaftIndex())

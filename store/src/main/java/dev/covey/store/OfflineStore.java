@@ -11,6 +11,8 @@ import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.net.SocketDirectory;
+import dev.covey.runtime.store.DatabaseVersion;
+import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -127,14 +129,16 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
     public void create(Path directory, KeySpace keys, DiskRows diskRows, IdGenerator ids) {
         StoreDirectory empty = scratch(directory);
         String token = "--token=" + ids.id();
+        String version =
+                "--act-as=" + DatabaseVersion.of(new KeySpaceView(keys)).orElse("");
         try (PrivateEtcd first = new PrivateEtcd(this, empty);
                 PrivateEtcd etcd = new PrivateEtcd(this, cleared(directory))) {
             // Only a restore can set etcd's revision, and it needs a database file to start from.
-            first.lead(token);
+            first.lead(token, version);
             first.process.stop();
             etcd.process.run(
                     node, List.of(token, "--from=" + empty.data(), "--bump-revision=" + keys.revision()), "restore");
-            etcd.lead(token);
+            etcd.lead(token, version);
             keys.list(KeyRange.all()).forEach(row -> etcd.put(row.key(), row.value()));
             diskRows.forEach(etcd::put);
             etcd.flush();
@@ -208,8 +212,8 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
             return start(List.of(), status -> status.getRaftAppliedIndex() >= index);
         }
 
-        void lead(String token) {
-            long _ = start(List.of(token, "--election-timeout=200"), status -> status.getLeader() != 0);
+        void lead(String token, String version) {
+            long _ = start(List.of(token, version, "--election-timeout=200"), status -> status.getLeader() != 0);
         }
 
         private long start(List<String> flags, Predicate<Rpc.StatusResponse> ready) {

@@ -8,6 +8,7 @@ import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.seal.SealKeys.SealKey;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.store.DatabaseVersion;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -39,9 +40,14 @@ public final class RowCipher {
     /** The store's own rows, of which every commit writes one. */
     private static final Bytes RESERVED = Bytes.of("~");
 
-    /** The nodes with their addresses and public keys, the active master, and the epoch. */
+    /** The nodes with their addresses and public keys, the active master, the epoch, and etcd's version. */
     private static final List<Bytes> FOR_WITNESSES = Stream.of(
-                    Key.specPrefix(CoreKinds.NODE), Key.statusPrefix(CoreKinds.NODE), "k/", "~claim", "t/incarnation")
+                    Key.specPrefix(CoreKinds.NODE),
+                    Key.statusPrefix(CoreKinds.NODE),
+                    "k/",
+                    "~claim",
+                    "t/incarnation",
+                    DatabaseVersion.ROW)
             .map(Bytes::of)
             .toList();
 
