@@ -101,6 +101,7 @@ export interface AdminList {
   items: Admin[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface AdminWithSecret {
@@ -163,6 +164,7 @@ export interface AuditList {
   items: Audit[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface BackupFileRequest {
@@ -261,6 +263,7 @@ export interface ClaimList {
   items: Claim[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Cloud {
@@ -284,6 +287,7 @@ export interface CloudList {
   items: Cloud[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Cluster {
@@ -348,6 +352,7 @@ export interface ClusterList {
   items: Cluster[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface ConfigContent {
@@ -915,6 +920,7 @@ export interface DeviceList {
   items: Device[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Domain {
@@ -940,6 +946,7 @@ export interface DomainList {
   items: Domain[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface DownloadImageRequest {
@@ -1165,6 +1172,7 @@ export interface EventList {
   items: Event[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface ExtendPoolRequest {
@@ -1278,6 +1286,7 @@ export interface FlavorList {
   items: Flavor[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Guest {
@@ -1323,6 +1332,7 @@ export interface ImageList {
   items: Image[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface ImageProgress {
@@ -1485,6 +1495,7 @@ export interface InboundList {
   items: Inbound[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface InitialPassword {
@@ -1576,6 +1587,7 @@ export interface InstanceBackupList {
   items: InstanceBackup[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface InstanceFailureList {
@@ -1590,12 +1602,14 @@ export interface InstanceFailureList {
   }[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface InstanceList {
   items: Instance[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface JoinRequest {
@@ -1640,6 +1654,7 @@ export interface JoinStringList {
   items: JoinString[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface JoinStringWithSecret {
@@ -1677,6 +1692,7 @@ export interface KeypairList {
   items: Keypair[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface LinkOfCluster {
@@ -1713,6 +1729,7 @@ export interface LoadBalancerList {
   items: LoadBalancer[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface LocateMastersRequest {
@@ -1834,6 +1851,7 @@ export interface MetricsList {
   items: Metrics[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface MigrateInstanceRequest {
@@ -1869,6 +1887,7 @@ export interface NetworkList {
   items: Network[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Node {
@@ -1940,6 +1959,7 @@ export interface NodeList {
   items: Node[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Oidc {
@@ -2006,6 +2026,7 @@ export interface OperationList {
   items: Operation[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Panel {
@@ -2031,6 +2052,7 @@ export interface PanelList {
   items: Panel[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface PanelRequest {
@@ -2097,6 +2119,7 @@ export interface PoolList {
   items: Pool[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface PrepareNodeRequest {
@@ -2200,6 +2223,7 @@ export interface RepositoryList {
   items: Repository[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Reseller {
@@ -2313,6 +2337,7 @@ export interface SecretList {
   items: Secret[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Session {
@@ -2533,6 +2558,7 @@ export interface SplitListList {
   items: SplitList[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface StartBackupRequest {
@@ -2562,6 +2588,7 @@ export interface Status {
     items: Node[];
     continue?: string;
     revision: number;
+    incomplete?: boolean;
   };
   probes: {
     node: string;
@@ -2612,6 +2639,7 @@ export interface TokenList {
   items: Token[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface TokenWithSecret {
@@ -3098,6 +3126,7 @@ export interface UserList {
   items: User[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface UserPlan {
@@ -3121,6 +3150,7 @@ export interface UserPlanList {
   items: UserPlan[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface UserStatus {
@@ -3163,6 +3193,7 @@ export interface VolumeList {
   items: Volume[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface VolumeSnapshotRequest {
@@ -3211,6 +3242,7 @@ export interface WebhookList {
   items: Webhook[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Workload {
@@ -3231,6 +3263,7 @@ export interface WorkloadList {
   items: Workload[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
 }
 
 export interface Paths {

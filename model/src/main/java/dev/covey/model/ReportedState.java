@@ -1,6 +1,7 @@
 package dev.covey.model;
 
 /** The state in which a worker reports an instance, a volume or a load balancer. */
+@OpenEnum(fallback = "FAILED")
 public enum ReportedState {
     /** It does not work; the report says why. */
     FAILED,

@@ -1,7 +1,8 @@
 package dev.covey.store;
 
 import dev.covey.model.ProblemException;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
+import dev.covey.model.json.StoredJson;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.store.proto.MemberStatus;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ final class MemberRecord {
     /** How far a member had come: its term plus its applied index. */
     record Watermark(String node, long memberId, long value) {}
 
+    @StoredAt("file/member")
     record Content(Membership membership, long watermark, long electionTimeoutMillis, List<Watermark> peers) {}
 
     private final Path file;
@@ -51,7 +53,7 @@ final class MemberRecord {
 
     private static Optional<Content> read(Path file) {
         try {
-            return SecretFile.read(file, MAX_BYTES).map(json -> Json.read(json, Content.class));
+            return SecretFile.read(file, MAX_BYTES).map(json -> StoredJson.read(json, Content.class));
         } catch (ProblemException e) {
             LOG.warn("ignoring the unreadable {}: {}", file, e.getMessage());
             return Optional.empty();
@@ -109,7 +111,7 @@ final class MemberRecord {
     private void save(Membership membership, long watermark, Duration timeout) {
         Content next = new Content(membership, watermark, timeout.toMillis(), List.copyOf(peers.values()));
         if (!next.equals(saved)) {
-            SecretFile.write(file, Json.bytes(next));
+            SecretFile.writeJson(file, next);
             saved = next;
         }
     }

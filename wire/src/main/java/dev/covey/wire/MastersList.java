@@ -2,8 +2,10 @@ package dev.covey.wire;
 
 import com.google.protobuf.ByteString;
 import dev.covey.model.ProblemException;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.model.net.HostPort;
 import dev.covey.wire.v1.LinkAlternatives;
 import dev.covey.wire.v1.Master;
@@ -78,9 +80,10 @@ public final class MastersList {
 
     /** Reads what {@link #text} wrote. */
     public static Masters parse(String text) {
-        return Json.read(Json.utf8(text), JsonForm.class).list();
+        return StoredJson.read(Json.utf8(text), JsonForm.class).list();
     }
 
+    @StoredAt("file/masters")
     private record JsonForm(long revision, List<Entry> masters, String signature) {
 
         static JsonForm of(Masters list) {

@@ -126,7 +126,14 @@ final class ClusterInventory {
             JsonNode view = client.get(kind.readPath()).json().at(kind.section());
             return kind.isSet(view) ? List.of(view) : List.of();
         }
-        return Api.ResourceList.of(client.list(kind.path())).itemsJson();
+        Api.ResourceList all = Api.ResourceList.of(client.list(kind.path()));
+        if (all.incomplete()) {
+            // An export without the resource would later prune it.
+            throw new CliException(
+                    ExitCode.CONFLICT,
+                    "A resource of the kind '%s' is unreadable. See 'covey repair list'.".formatted(kind.word()));
+        }
+        return all.itemsJson();
     }
 
     /** Returns the path of one resource. It has the id, so it never leads to a successor of the same name. */

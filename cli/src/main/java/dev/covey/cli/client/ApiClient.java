@@ -151,6 +151,9 @@ public final class ApiClient {
         Api.ResourceList page = all;
         while (page.hasContinue() && all.itemsJson().size() < most) {
             page = Api.ResourceList.of(get(query + "&continue=" + encodeSegment(page.continueValue())));
+            if (page.incomplete()) {
+                merged.put(Api.ResourceList.INCOMPLETE, true);
+            }
             if (page.itemsJson().isEmpty()) {
                 break;
             }

@@ -52,6 +52,9 @@ public final class OutputPrinter {
     /** Prints a list, which is an array or an object with items. */
     public void list(JsonNode answer, TextTable<?> table, String whenEmpty) {
         warnIfStale();
+        if (Api.ResourceList.of(answer).incomplete()) {
+            note("This list leaves out what has an unreadable row. See 'covey repair list'.");
+        }
         if (isMachineReadable()) {
             document(answer);
             return;

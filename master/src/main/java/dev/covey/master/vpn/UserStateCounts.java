@@ -1,9 +1,9 @@
 package dev.covey.master.vpn;
 
 import dev.covey.model.Key;
-import dev.covey.model.json.Json;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.StoreView;
 import java.util.Map;
@@ -20,10 +20,11 @@ final class UserStateCounts {
     private Map<UserStatus.State, Long> counts = Map.of();
 
     /** Leaves out states without users, and users without a status. */
-    synchronized Map<UserStatus.State, Long> at(StoreView view) {
+    synchronized Map<UserStatus.State, Long> at(Resources resources) {
+        StoreView view = resources.view();
         if (!view.holds(new CommitCondition.PrefixUnchanged(STATUSES, countedAt)) || countedAt == 0) {
             counts = view.list(STATUSES).stream()
-                    .map(row -> Json.read(row.value(), UserStatus.class))
+                    .flatMap(row -> resources.faults().isolate(() -> row.decode(UserStatus.class)).stream())
                     .collect(Collectors.groupingBy(UserStatus::state, Collectors.counting()));
             countedAt = view.revision();
         }

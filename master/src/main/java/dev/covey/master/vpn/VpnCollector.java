@@ -57,7 +57,7 @@ record VpnCollector(MetricsPage page, ViewContext views, UserStateCounts users) 
     }
 
     private void users(StoreView view) {
-        Map<UserStatus.State, Long> counts = users.at(view);
+        Map<UserStatus.State, Long> counts = users.at(views.resources());
         long withoutStatus = MetricsSource.count(view, VpnKinds.USER)
                 - counts.values().stream().mapToLong(Long::longValue).sum();
         for (UserStatus.State state : UserStatus.State.values()) {

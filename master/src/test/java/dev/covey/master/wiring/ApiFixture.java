@@ -160,7 +160,7 @@ public final class ApiFixture implements AutoCloseable {
         builder.create(ResourceMeta.first("a1", "anna", time.instant()), new AdminSpec(AccessRole.ADMIN, HASH, false));
         builder.create(
                 ResourceMeta.first("a2", "victor", time.instant()), new AdminSpec(AccessRole.VIEWER, HASH, false));
-        builder.put(FeatureLevel.latest().row());
+        FeatureLevel.latest().addTo(builder);
         seed.commit(builder);
         return this;
     }

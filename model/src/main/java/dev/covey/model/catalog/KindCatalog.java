@@ -81,6 +81,11 @@ public final class KindCatalog {
         return row.startsWith(Key.SPECS) ? parseKey(row.substring(Key.SPECS.length())) : Optional.empty();
     }
 
+    /** Returns the resource whose specification or status a store key holds; empty for any other row. */
+    public static Optional<Key> keyOfRow(String row) {
+        return row.startsWith(Key.SPECS) || row.startsWith("s/") ? parseKey(row.substring(2)) : Optional.empty();
+    }
+
     /** Parses what {@link Key#toString} returns; empty for any other text. */
     public static Optional<Key> parseKey(String text) {
         String[] parts = text.split("/", 2);

@@ -1,5 +1,6 @@
 package dev.covey.model.cluster;
 
+import dev.covey.model.OpenEnum;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.StateEnum;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.List;
 public record ClusterStatus(State state, String why, List<String> warnings) implements ResourceStatus {
 
     /** The lifecycle states of a cluster. */
+    @OpenEnum(fallback = "DEGRADED")
     public enum State implements StateEnum {
         PROVISIONING,
         ACTIVE,

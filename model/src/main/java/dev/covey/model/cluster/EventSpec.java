@@ -2,6 +2,7 @@ package dev.covey.model.cluster;
 
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.OpenEnum;
 import dev.covey.model.ResourceSpec;
 
 /**
@@ -13,6 +14,7 @@ import dev.covey.model.ResourceSpec;
 public record EventSpec(Severity severity, String reason, String subject, String text) implements ResourceSpec {
 
     /** How serious an event is. */
+    @OpenEnum(fallback = "WARNING")
     public enum Severity {
         NOTICE,
         WARNING,

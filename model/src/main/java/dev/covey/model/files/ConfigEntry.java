@@ -1,5 +1,6 @@
 package dev.covey.model.files;
 
+import dev.covey.model.StoredAt;
 import java.time.Instant;
 
 /**
@@ -8,6 +9,7 @@ import java.time.Instant;
  * @param digest SHA-256 of the content, hexadecimal; empty unless the entry is a file.
  * @param version Number of the change that wrote this entry. All files share one sequence.
  */
+@StoredAt("files/entry/")
 public record ConfigEntry(
         String path, EntryType type, int sizeBytes, String digest, Attributes attributes, long version, Author author) {
     /** The maximum size of one file. */

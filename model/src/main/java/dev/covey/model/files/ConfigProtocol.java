@@ -1,6 +1,7 @@
 package dev.covey.model.files;
 
 import dev.covey.model.FieldChecks;
+import dev.covey.model.StoredAt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +70,7 @@ public final class ConfigProtocol {
     }
 
     /** The last result of each of a node's hooks. */
+    @StoredAt("files/result/")
     public record Report(List<HookResult> results) {}
 
     /**

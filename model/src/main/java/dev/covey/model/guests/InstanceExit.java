@@ -1,5 +1,6 @@
 package dev.covey.model.guests;
 
+import dev.covey.model.OpenEnum;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  */
 public record InstanceExit(Instant at, ExitReason reason, Optional<Integer> code, String message) {
     /** Why a run ended. */
+    @OpenEnum(fallback = "EXITED")
     public enum ExitReason {
         /** The process exited by itself. */
         EXITED,

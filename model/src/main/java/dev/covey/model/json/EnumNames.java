@@ -26,7 +26,7 @@ public final class EnumNames {
                 });
     }
 
-    private static String all(Enum<?>[] values) {
+    static String all(Enum<?>[] values) {
         return Arrays.stream(values).map(EnumNames::of).collect(Collectors.joining(", "));
     }
 }

@@ -11,6 +11,7 @@ import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,7 +44,8 @@ public final class Json {
     /** Initialized at first use, so that a command that only reads trees does not pay for them. */
     private static final class Mappers {
         static final JsonMapper LENIENT = builder()
-                .addModule(new SimpleModule("defaults").setDeserializerModifier(new SettingDefaults()))
+                .addModule(new SimpleModule("defaults").setDeserializerModifier(new FieldDefaults()))
+                .addHandler(new UnknownConstants())
                 .build();
         static final JsonMapper STRICT = builder()
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -55,6 +57,8 @@ public final class Json {
         private static JsonMapper.Builder builder() {
             return JsonMapper.builder(FACTORY)
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    // Otherwise a method such as isEnabled() would become a stored field.
+                    .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .addModule(new SimpleModule().addSerializer(new OrderedSetSerializer()))
                     .addModule(SpecVariants.module())
@@ -95,7 +99,10 @@ public final class Json {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    /** Parses JSON written by Covey, ignoring unknown fields. */
+    /**
+     * Parses a message from another node, which may run another release. Unknown fields are ignored, missing ones get
+     * their defaults, and the record's checks apply. Rows and files are read with {@link StoredJson}.
+     */
     public static <T> T read(byte[] json, Class<T> type) {
         return unwrap(() -> Mappers.LENIENT.readValue(json, type));
     }
@@ -114,6 +121,10 @@ public final class Json {
     /** Converts a tree written by Covey to a record. */
     public static <T> T read(JsonNode tree, Class<T> type) {
         return unwrap(() -> Mappers.LENIENT.treeToValue(tree, type));
+    }
+
+    static Object readGeneric(JsonNode tree, java.lang.reflect.Type type) {
+        return unwrap(() -> Mappers.LENIENT.treeToValue(tree, Mappers.LENIENT.constructType(type)));
     }
 
     /** Reads a tree that Covey wrote itself. */
@@ -151,7 +162,11 @@ public final class Json {
 
     private static <T> T unwrap(Reading<T> reading) {
         try {
-            return reading.get();
+            T value = reading.get();
+            if (value == null) {
+                throw malformed("The JSON value must not be null.");
+            }
+            return value;
         } catch (JacksonException e) {
             for (Throwable t = e; t != null; t = t.getCause()) {
                 if (t instanceof ProblemException problem) {
@@ -175,7 +190,11 @@ public final class Json {
                                             e.getLocation().getLineNr(),
                                             e.getLocation().getColumnNr()));
         }
-        return "The JSON field '" + field + "' is unknown, missing or of the wrong type.";
+        return badField(field).problem().message();
+    }
+
+    static ProblemException badField(String field) {
+        return malformed("The JSON field '" + field + "' is unknown, missing or of the wrong type.");
     }
 
     private static ProblemException malformed(String message) {

@@ -1,6 +1,5 @@
 package dev.covey.model.json;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.covey.model.cluster.ClusterSpec;
@@ -36,16 +35,7 @@ final class SpecVariants {
         @JsonSubTypes.Type(name = "bastion", value = InstanceSpec.BastionOwner.class),
         @JsonSubTypes.Type(name = "job", value = InstanceSpec.JobOwner.class)
     })
-    interface OwnerMixIn {
-        @JsonIgnore
-        boolean isBastion();
-
-        @JsonIgnore
-        boolean isMember();
-
-        @JsonIgnore
-        boolean isJob();
-    }
+    interface OwnerMixIn {}
 
     private SpecVariants() {}
 

@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.OpenEnum;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.StateEnum;
 import java.util.Optional;
@@ -20,6 +21,7 @@ public record InboundStatus(State state, String why, long observedGeneration, Op
     }
 
     /** What heartbeats and probes found wrong. */
+    @OpenEnum(fallback = "SUSPECT")
     public enum Reason {
         /** Its worker is lost or removed. */
         SERVER_UNAVAILABLE,
@@ -44,6 +46,7 @@ public record InboundStatus(State state, String why, long observedGeneration, Op
     }
 
     /** The lifecycle states of an inbound. Only active inbounds are shown to users. */
+    @OpenEnum(fallback = "UNAVAILABLE")
     public enum State implements StateEnum {
         PENDING,
         ACTIVE,

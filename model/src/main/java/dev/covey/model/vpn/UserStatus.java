@@ -1,6 +1,7 @@
 package dev.covey.model.vpn;
 
 import dev.covey.model.OmitsAbsentFields;
+import dev.covey.model.OpenEnum;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceStatus;
 import java.time.Instant;
@@ -36,6 +37,7 @@ public record UserStatus(
     }
 
     /** Whether a user may use the service, and if not, why. */
+    @OpenEnum(fallback = "DISABLED")
     public enum State {
         ACTIVE,
         DISABLED,

@@ -49,10 +49,10 @@ final class RowCodecTest {
     void aRowReadsBackAsWhatWasWritten() {
         NodeStatus status = new NodeStatus(NodeStatus.State.READY, AT, "reports", "0.1", List.of("clock"));
         byte[] spec = RowCodec.spec(META, node(), Optional.empty());
-        var read = RowCodec.read(CoreKinds.NODE, spec, 7, Optional.of(RowCodec.status(status, Optional.empty())));
+        var read = RowCodec.read(CoreKinds.NODE, spec, 7, _ -> {});
         assertThat(read.meta()).isEqualTo(META);
         assertThat(read.spec()).isEqualTo(node());
-        assertThat(read.status()).contains(status);
+        assertThat(StoredJson.read(StoredJson.bytes(status), NodeStatus.class)).isEqualTo(status);
         assertThat(read.revision()).isEqualTo(7);
     }
 
@@ -61,18 +61,15 @@ final class RowCodecTest {
         String spec = new String(RowCodec.spec(META, node(), Optional.empty()), StandardCharsets.UTF_8);
         assertThat(spec).contains("\"availability\":\"active\"").contains("\"createdAt\":\"2030-");
         NodeStatus status = new NodeStatus(NodeStatus.State.READY, AT, "", "", List.of());
-        assertThat(new String(RowCodec.status(status, Optional.empty()), StandardCharsets.UTF_8))
-                .contains("\"state\":\"Ready\"");
+        assertThat(new String(StoredJson.bytes(status), StandardCharsets.UTF_8)).contains("\"state\":\"Ready\"");
     }
 
     @Test
     void anAbsentExpiryStaysAbsent() {
         byte[] row = RowCodec.spec(META, user(Optional.empty()), Optional.empty());
-        assertThat(RowCodec.read(VpnKinds.USER, row, 1, Optional.empty()).spec())
-                .isEqualTo(user(Optional.empty()));
+        assertThat(RowCodec.read(VpnKinds.USER, row, 1, _ -> {}).spec()).isEqualTo(user(Optional.empty()));
         byte[] dated = RowCodec.spec(META, user(Optional.of(AT)), Optional.empty());
-        assertThat(RowCodec.read(VpnKinds.USER, dated, 1, Optional.empty()).spec())
-                .isEqualTo(user(Optional.of(AT)));
+        assertThat(RowCodec.read(VpnKinds.USER, dated, 1, _ -> {}).spec()).isEqualTo(user(Optional.of(AT)));
     }
 
     @Test

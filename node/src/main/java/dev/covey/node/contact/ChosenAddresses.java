@@ -2,8 +2,10 @@ package dev.covey.node.contact;
 
 import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.model.ProblemException;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import java.nio.file.Path;
@@ -32,7 +34,8 @@ public final class ChosenAddresses {
         }
     }
 
-    private record Stored(List<Choice> choices) {}
+    @StoredAt("file/chosen-addresses")
+    private record Content(List<Choice> choices) {}
 
     /** Reads the file. A missing or damaged one holds no choices. */
     public ChosenAddresses(DataDirectory directory) {
@@ -43,7 +46,7 @@ public final class ChosenAddresses {
     private static List<Choice> read(Path file) {
         try {
             return SecretFile.readText(file, MAX_BYTES)
-                    .map(text -> Json.readStrict(Json.utf8(text), Stored.class).choices())
+                    .map(text -> StoredJson.read(Json.utf8(text), Content.class).choices())
                     .orElse(List.of());
         } catch (ProblemException e) {
             return List.of();
@@ -76,7 +79,7 @@ public final class ChosenAddresses {
                 .limit(MAX_CHOICES)
                 .toList();
         try {
-            SecretFile.write(file, Json.bytes(new Stored(choices)));
+            SecretFile.writeJson(file, new Content(choices));
         } catch (ProblemException e) {
             LOG.warn("cannot save the chosen addresses: {}", e.problem().message());
         }

@@ -1,8 +1,9 @@
 package dev.covey.node.contact;
 
 import dev.covey.model.FieldChecks;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.NodeLink;
-import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
@@ -29,6 +30,7 @@ public record PendingAddresses(DataDirectory directory) {
      *
      * @param previous the links to replace; the change is void once the node has others
      */
+    @StoredAt("file/pending-addresses")
     public record Change(String node, List<NodeLink> previous, List<NodeLink> links) {
 
         public Change {
@@ -39,7 +41,7 @@ public record PendingAddresses(DataDirectory directory) {
     /** Records a change, in place of an earlier one for the same node. */
     public void put(Change change) {
         SecretFile.ensurePrivateDirectory(directory.pendingAddresses());
-        SecretFile.write(file(change.node()), Json.bytes(change));
+        SecretFile.writeJson(file(change.node()), change);
     }
 
     /** Forgets the change for a node. */
@@ -53,7 +55,7 @@ public record PendingAddresses(DataDirectory directory) {
         try (Stream<Path> files = Files.list(directory.pendingAddresses())) {
             files.filter(file -> file.toString().endsWith(SUFFIX))
                     .flatMap(file -> SecretFile.read(file, MAX_BYTES).stream())
-                    .map(json -> Json.read(json, Change.class))
+                    .map(json -> StoredJson.read(json, Change.class))
                     .forEach(change -> all.put(change.node(), change));
         } catch (NoSuchFileException e) {
             // Nothing was ever recorded.

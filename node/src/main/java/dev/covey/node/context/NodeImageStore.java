@@ -180,7 +180,10 @@ public final class NodeImageStore {
                 .flatMap(image -> image.blobs().stream())
                 .map(ImageBlob::digest)
                 .collect(Collectors.toSet());
-        keep(User.MASTER, digests);
+        // The content of an unreadable image looks unused.
+        if (all.size() == resources.view().ids(GuestKinds.IMAGE).size()) {
+            keep(User.MASTER, digests);
+        }
         for (ImageBlob blob : all.stream()
                 .filter(ImageSpec::complete)
                 .flatMap(image -> image.blobs().stream())

@@ -5,10 +5,11 @@ import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.agent.vpn.xray.XrayDriver;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
-import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.store.etcd.EtcdProcess;
 import dev.covey.store.etcd.StoreDirectory;
@@ -415,7 +416,14 @@ public final class DataDirectory {
         checkFormat();
         byte[] json = io("read node.json", () -> Files.readAllBytes(nodeFile()));
         try {
-            return Optional.of(Json.read(json, NodeFile.class));
+            NodeFile node = StoredJson.read(json, NodeFile.class);
+            FieldChecks.require(
+                    !node.clusterId().isEmpty()
+                            && !node.nodeId().isEmpty()
+                            && !node.roles().isEmpty(),
+                    "It",
+                    "lacks the node's ids or roles.");
+            return Optional.of(node);
         } catch (ProblemException e) {
             throw new ProblemException(new Problem.Failed(
                     "data_directory_damaged",
@@ -429,7 +437,7 @@ public final class DataDirectory {
         if (isRetired()) {
             Stream.of(RetirementReason.values()).forEach(reason -> SecretFile.delete(root.resolve(reason.fileName())));
         }
-        SecretFile.write(nodeFile(), Json.text(node) + "\n");
+        SecretFile.writeJson(nodeFile(), node);
         SecretFile.delete(joining());
         SecretFile.delete(incomplete());
     }

@@ -2,6 +2,7 @@ package dev.covey.node.directory;
 
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.cluster.nodes.NodeRole;
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param certificate PEM file for the console's port; absent to use one from the cluster CA
  * @param founder true until the node that creates a cluster has written the first rows
  */
+@StoredAt("file/node")
 public record NodeFile(
         String clusterId,
         String clusterName,

@@ -1,7 +1,7 @@
 package dev.covey.node.master;
 
 import dev.covey.model.ProblemException;
-import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.node.context.NodeContext;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.clustertime.ClusterTime;
@@ -38,7 +38,7 @@ final class ClusterTimeKeeper {
         this.time = time;
         this.file = context.directory().clusterTime();
         try {
-            saved = SecretFile.read(file, MAX_BYTES).map(json -> Json.read(json, ClusterTime.Mark.class));
+            saved = SecretFile.read(file, MAX_BYTES).map(json -> StoredJson.read(json, ClusterTime.Mark.class));
         } catch (ProblemException e) {
             LOG.warn("Ignoring the unreadable {}: {}", file, e.getMessage());
         }
@@ -60,7 +60,7 @@ final class ClusterTimeKeeper {
     private void save(ClusterTime.Mark mark) {
         saved = Optional.of(mark);
         try {
-            SecretFile.write(file, Json.bytes(mark));
+            SecretFile.writeJson(file, mark);
         } catch (ProblemException e) {
             LOG.warn("Cannot save cluster time: {}", e.getMessage());
         }

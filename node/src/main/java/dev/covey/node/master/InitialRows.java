@@ -40,7 +40,7 @@ final class InitialRows {
                 OwnClusterSpec.initial(node.clusterName()));
         builder.create(ResourceMeta.first(node.nodeId(), node.name(), now), first(node, keyPin));
         builder.create(ResourceMeta.first(ids.id(), ADMIN, now), new AdminSpec(AccessRole.ADMIN, passwordHash, false));
-        builder.put(FeatureLevel.latest().row());
+        FeatureLevel.latest().addTo(builder);
         builder.audit(
                 TimeOrderedIds.id(now, ids),
                 now,

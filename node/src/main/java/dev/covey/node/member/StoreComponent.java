@@ -1,5 +1,7 @@
 package dev.covey.node.member;
 
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OwnClusterSpec;
@@ -9,6 +11,7 @@ import dev.covey.node.context.CloseStack;
 import dev.covey.node.context.MasterLinks;
 import dev.covey.node.context.NodeContext;
 import dev.covey.node.directory.NodeFile;
+import dev.covey.node.program.BuildVersion;
 import dev.covey.node.program.InstallDirectory;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.tls.ExpectedPeer;
@@ -73,10 +76,23 @@ public final class StoreComponent implements MemberComponent {
         try (CloseStack stack = new CloseStack()) {
             store = stack.add(new EtcdStore(config, new Peers(), context.clock(), context.ids()));
             store.start();
+            if (!node.witness()) {
+                requireSupportedLevel();
+            }
             EpochWatch.checkBeforeServing(context, store);
             stack.keep();
         }
         links.useReplica(Optional.of(() -> new Resources(store.view(), cache)));
+    }
+
+    /** An older program that somebody has installed by hand must not act on data that it cannot handle. */
+    private void requireSupportedLevel() {
+        cache.faults()
+                .isolate(() -> FeatureLevel.of(store.view()))
+                .flatMap(level -> level.refusal(BuildVersion.text()))
+                .ifPresent(problem -> {
+                    throw new ProblemException(problem);
+                });
     }
 
     private StoreConfig.Mode mode(NodeFile node) {

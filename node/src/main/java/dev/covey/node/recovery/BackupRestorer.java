@@ -4,6 +4,7 @@ import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.NewEpoch;
 import dev.covey.master.platform.capacity.StoreCapacity;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -15,6 +16,7 @@ import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
+import dev.covey.node.program.BuildVersion;
 import dev.covey.node.program.InstallDirectory;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.IdentityDirectory;
@@ -28,6 +30,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.PreparedTransaction;
 import dev.covey.runtime.store.StoreIncarnation;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.store.OfflineStore;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -44,8 +47,10 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
 
     /** Restores the backup; undoes its work on failure. A deleted cluster's directory is reused. */
     public NodeFile restore(BackupArchive archive, NodePlan plan) {
+        StoreView view = new KeySpaceView(archive.state());
         new StoreCapacity(plan.name(), Runtime.getRuntime().maxMemory())
-                .tooSmallFor(new KeySpaceView(archive.state()))
+                .tooSmallFor(view)
+                .or(() -> FeatureLevel.of(view).refusal(BuildVersion.text()))
                 .ifPresent(problem -> {
                     throw new ProblemException(problem);
                 });
@@ -143,7 +148,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
                 .withPurposes(was.purposes());
         TransactionBuilder builder = new TransactionBuilder(current.view()).update(old, spec);
         underWay(current).forEach(builder::delete);
-        return first.apply(PreparedTransaction.writes(builder.changes()));
+        return first.apply(PreparedTransaction.writes(first, builder.changes()));
     }
 
     /** Returns the unfinished operations, including the backup itself; their outcome is unknown. */

@@ -24,7 +24,8 @@ record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
         for (Api.Upgrade state :
                 answers(UpgradeEndpoints.PATH).map(Api.Upgrade::of).toList()) {
             ReleaseVersion.parse(state.minVersion())
-                    .flatMap(min -> new FeatureLevel((int) state.featureLevel(), min, "").refusal(target.toString()))
+                    .flatMap(
+                            min -> new FeatureLevel((int) state.featureLevel(), min, "", "").refusal(target.toString()))
                     .ifPresent(problem -> {
                         throw new ProblemException(problem);
                     });

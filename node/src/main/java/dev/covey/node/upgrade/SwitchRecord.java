@@ -1,6 +1,7 @@
 package dev.covey.node.upgrade;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
+import dev.covey.model.json.StoredJson;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import java.nio.file.Path;
@@ -16,12 +17,13 @@ import java.util.Optional;
  * @param expires when a switch without an outcome, as after a power failure, counts as failed
  * @param outcome absent while the switch runs; afterwards the reason why it failed, or an empty text on success
  */
+@StoredAt("file/switch")
 record SwitchRecord(
         String attempt, String from, String to, int timeoutSeconds, Instant expires, Optional<String> outcome) {
     private static final int MAX_BYTES = 256 << 10;
 
     static Optional<SwitchRecord> read(DataDirectory directory) {
-        return SecretFile.read(file(directory), MAX_BYTES).map(json -> Json.read(json, SwitchRecord.class));
+        return SecretFile.read(file(directory), MAX_BYTES).map(json -> StoredJson.read(json, SwitchRecord.class));
     }
 
     private static Path file(DataDirectory directory) {
@@ -30,7 +32,7 @@ record SwitchRecord(
 
     void write(DataDirectory directory) {
         SecretFile.ensurePrivateDirectory(directory.upgrade());
-        SecretFile.write(file(directory), Json.bytes(this));
+        SecretFile.writeJson(file(directory), this);
     }
 
     SwitchRecord ended(String failure) {

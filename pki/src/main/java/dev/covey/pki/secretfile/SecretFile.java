@@ -3,6 +3,7 @@ package dev.covey.pki.secretfile;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.model.json.StoredJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,8 @@ public final class SecretFile {
     private static final Set<PosixFilePermission> OWNER_FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> OWNER_DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
+    private static final int MAX_JSON_BYTES = 64 << 20;
+
     private SecretFile() {}
 
     /** Replaces the file's content and returns when it is on the disk. */
@@ -37,6 +40,17 @@ public final class SecretFile {
     /** Replaces the file's content with a text in UTF-8. */
     public static void write(Path file, String text) {
         write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Replaces the file's content with a stored record, and keeps what a later release has put into the file. */
+    public static void writeJson(Path file, Object value) {
+        byte[] content;
+        try {
+            content = StoredJson.replacing(bounded(file, MAX_JSON_BYTES), value);
+        } catch (IOException nothingToKeep) {
+            content = StoredJson.bytes(value);
+        }
+        write(file, content);
     }
 
     /**

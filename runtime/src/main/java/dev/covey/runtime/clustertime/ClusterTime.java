@@ -1,8 +1,7 @@
 package dev.covey.runtime.clustertime;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
-import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
@@ -36,6 +35,7 @@ public final class ClusterTime {
     private record Reading(Instant wall, long nanos) {}
 
     /** The stored form of the row. */
+    @StoredAt(ROW)
     private record Now(long millis) {}
 
     /**
@@ -44,6 +44,7 @@ public final class ClusterTime {
      *
      * @param setting identifies when an administrator last set the time, which voids older marks
      */
+    @StoredAt("file/time")
     public record Mark(Instant time, long setting) {}
 
     private enum Role {
@@ -149,9 +150,7 @@ public final class ClusterTime {
     }
 
     private static long setting(StoreView view) {
-        return view.get(SETTING_ROW)
-                .map(row -> Json.read(row.value(), Now.class).millis())
-                .orElse(0L);
+        return view.get(SETTING_ROW).map(row -> row.decode(Now.class).millis()).orElse(0L);
     }
 
     /** Returns the local clock. */
@@ -167,8 +166,7 @@ public final class ClusterTime {
     /** Returns the cluster time stored in a view, if any. */
     public static Optional<Instant> read(StoreView view) {
         return view.get(ROW)
-                .map(StoreRow::value)
-                .map(v -> Instant.ofEpochMilli(Json.read(v, Now.class).millis()));
+                .map(row -> Instant.ofEpochMilli(row.decode(Now.class).millis()));
     }
 
     /** Returns the current cluster time, which only {@link #set} decreases on the active master. */
@@ -300,12 +298,12 @@ public final class ClusterTime {
         fresh = false;
         confirmed = true;
         jump = null;
-        return new RowMutation.Put(SETTING_ROW, Json.bytes(new Now(setting)));
+        return new RowMutation.Put(SETTING_ROW, new Now(setting));
     }
 
     /** Returns the change that stores a cluster time. */
     public static RowMutation row(Instant time) {
-        return new RowMutation.Put(ROW, Json.bytes(new Now(time.toEpochMilli())));
+        return new RowMutation.Put(ROW, new Now(time.toEpochMilli()));
     }
 
     private static String shown(Duration step) {

@@ -3,6 +3,7 @@ package dev.covey.runtime.control;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.PlanningScope;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.CommitCondition;
@@ -14,12 +15,14 @@ import dev.covey.runtime.store.StoreRefusal;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.UnreadableRowException;
 import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -152,8 +155,12 @@ public final class ControllerEngine implements StepLoop.Step {
         sweepAt = nanos + SWEEP.toNanos();
         Resources resources = resources();
         for (Controller controller : registry.controllers()) {
-            controller.keys(resources).forEach(key -> queue.sweep(queue.work(controller, key)));
+            keys(controller, resources).forEach(key -> queue.sweep(queue.work(controller, key)));
         }
+    }
+
+    private static Collection<String> keys(Controller controller, Resources resources) {
+        return resources.faults().isolate(() -> controller.keys(resources)).orElse(List.of());
     }
 
     private Resources resources() {
@@ -189,7 +196,11 @@ public final class ControllerEngine implements StepLoop.Step {
 
     private void changed(RowChange change, Resources resources) {
         for (Controller controller : registry.readersOf(change.key())) {
-            controller.touched(change, resources).forEach(key -> touch(controller, key));
+            resources
+                    .faults()
+                    .isolate(() -> controller.touched(change, resources))
+                    .orElse(List.of(Controller.EVERY_KEY))
+                    .forEach(key -> touch(controller, key));
         }
     }
 
@@ -203,7 +214,7 @@ public final class ControllerEngine implements StepLoop.Step {
 
     private void queueAllTouched() {
         for (Controller controller : allTouched) {
-            controller.keys(resources()).forEach(key -> queue.add(queue.work(controller, key)));
+            keys(controller, resources()).forEach(key -> queue.add(queue.work(controller, key)));
         }
         allTouched.clear();
     }
@@ -246,8 +257,11 @@ public final class ControllerEngine implements StepLoop.Step {
         List<EffectUpdate> news = work.news();
         Resources resources = new Resources(reads, dependencies.cache());
         try {
-            ReconcileContext context = new ReconcileContext(resources, epoch.toString(), time, nanos, news);
-            ReconcilePlan plan = work.controller.reconcile(work.key, context);
+            ReconcilePlan plan = new PlanningScope(resources)
+                    .plan(
+                            scoped -> work.controller.reconcile(
+                                    work.key, new ReconcileContext(scoped, epoch.toString(), time, nanos, news)),
+                            ReconcilePlan::changes);
             registry.check(work.controller, plan);
             PendingPlan pendingPlan = new PendingPlan(work, plan, news, time);
             if (plan.changes().isEmpty()) {
@@ -255,6 +269,9 @@ public final class ControllerEngine implements StepLoop.Step {
             } else {
                 commit(pendingPlan, reads);
             }
+        } catch (UnreadableRowException e) {
+            resources.faults().report(e);
+            retryLater(work, nanos);
         } catch (RuntimeException e) {
             LOG.error("failed to reconcile {}", work, e);
             retryLater(work, nanos);

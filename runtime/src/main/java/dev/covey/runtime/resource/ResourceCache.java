@@ -9,6 +9,7 @@ import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.store.PendingChanges;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.UnreadableRowException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -41,7 +42,13 @@ public final class ResourceCache {
         }
     }
 
-    private record Listing(long lastChange, List<Resource<ResourceSpec, ResourceStatus>> resources) {}
+    /** The readable resources of a kind, ordered by id, and the fault of one of the others. */
+    record Listing(
+            long lastChange,
+            List<Resource<ResourceSpec, ResourceStatus>> resources,
+            Optional<UnreadableRowException> fault) {}
+
+    private final RowFaults faults = new RowFaults();
 
     private final ConcurrentHashMap<Key, Entry> entries = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Kind, Listing> listings = new ConcurrentHashMap<>();
@@ -58,6 +65,11 @@ public final class ResourceCache {
         this.maxBytes = maxBytes;
     }
 
+    /** Returns what the users of this cache have found wrong with rows. */
+    public RowFaults faults() {
+        return faults;
+    }
+
     Resource<ResourceSpec, ResourceStatus> read(Key key, StoreRow row, Optional<StoreRow> statusRow) {
         Optional<byte[]> status = statusRow.map(StoreRow::value);
         Entry entry = entries.get(key);
@@ -72,33 +84,49 @@ public final class ResourceCache {
             resource =
                     new Resource<>(key.kind(), resource.meta(), resource.spec(), resource.status(), row.modRevision());
         } else {
-            resource = RowCodec.read(key.kind(), row.value(), row.modRevision(), status);
+            resource = decode(key.kind(), row, statusRow);
         }
         put(key, new Entry(row.value(), status.orElse(NO_STATUS), resource));
         return resource;
     }
 
-    /** Returns all resources of a kind, ordered by id; in constant time if none has changed since the last call. */
-    List<Resource<ResourceSpec, ResourceStatus>> list(Kind kind, StoreView view) {
+    private Resource<ResourceSpec, ResourceStatus> decode(Kind kind, StoreRow row, Optional<StoreRow> statusRow) {
+        try {
+            var bare = row.decodeWith(json -> RowCodec.read(kind, json, row.modRevision(), faults::noteViolation));
+            Optional<ResourceStatus> status = statusRow.map(each -> each.decode(kind.statusType()));
+            return new Resource<>(kind, bare.meta(), bare.spec(), status, bare.revision());
+        } catch (UnreadableRowException e) {
+            faults.report(e);
+            throw e;
+        }
+    }
+
+    /** Lists a kind; in constant time if none has changed since the last call. */
+    Listing list(Kind kind, StoreView view) {
         long lastChange = view.lastChange(kind);
         Listing known = listings.get(kind);
         if (known != null && known.lastChange() == lastChange) {
-            return known.resources();
+            return known;
         }
         int clearedBefore = timesCleared.get();
         Map<String, StoreRow> statuses = new HashMap<>();
         view.list(Key.statusPrefix(kind)).forEach(row -> statuses.put(row.id(), row));
         List<Resource<ResourceSpec, ResourceStatus>> all = new ArrayList<>();
+        Optional<UnreadableRowException> fault = Optional.empty();
         for (StoreRow row : view.list(Key.specPrefix(kind))) {
             String id = row.id();
-            all.add(read(new Key(kind, id), row, Optional.ofNullable(statuses.get(id))));
+            try {
+                all.add(read(new Key(kind, id), row, Optional.ofNullable(statuses.get(id))));
+            } catch (UnreadableRowException e) {
+                fault = Optional.of(e);
+            }
         }
-        Listing listing = new Listing(lastChange, Collections.unmodifiableList(all));
+        Listing listing = new Listing(lastChange, Collections.unmodifiableList(all), fault);
         // A list during which the cache was cleared may be larger than the cache.
         if (lastChange != PendingChanges.REVISION && timesCleared.get() == clearedBefore) {
             listings.merge(kind, listing, (one, other) -> one.lastChange() > other.lastChange() ? one : other);
         }
-        return listing.resources();
+        return listing;
     }
 
     private synchronized void put(Key key, Entry entry) {

@@ -19,19 +19,28 @@ import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.UnreadableRowException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** Reads typed resources from a snapshot of the store. Immutable and thread-safe. */
+/**
+ * Reads typed resources from a snapshot of the store. Immutable and thread-safe.
+ *
+ * <p>A resource whose rows cannot be decoded still exists. Lists leave it out, and asking for it throws
+ * {@link UnreadableRowException}.
+ */
 public final class Resources implements ResourceLookup {
 
     private final StoreView view;
     private final ResourceCache cache;
+    private final BiConsumer<Kind, UnreadableRowException> incompleteLists;
 
     /** Reads a view without a shared cache of decoded rows. */
     public Resources(StoreView view) {
@@ -40,13 +49,60 @@ public final class Resources implements ResourceLookup {
 
     /** Reads a view; rows decoded before are taken from the cache. */
     public Resources(StoreView view, ResourceCache cache) {
+        this(view, cache, (_, _) -> {});
+    }
+
+    private Resources(StoreView view, ResourceCache cache, BiConsumer<Kind, UnreadableRowException> incompleteLists) {
         this.view = view;
         this.cache = cache;
+        this.incompleteLists = incompleteLists;
     }
 
     /** Reads another view of the same store with the same cache. */
     public Resources at(StoreView other) {
-        return new Resources(other, cache);
+        return new Resources(other, cache, incompleteLists);
+    }
+
+    /** Returns a reader whose lists throw rather than leave out a resource. Use it to act on what is absent. */
+    public Resources complete() {
+        return onIncompleteList((_, fault) -> {
+            throw fault;
+        });
+    }
+
+    Resources onIncompleteList(BiConsumer<Kind, UnreadableRowException> listener) {
+        return new Resources(view, cache, incompleteLists.andThen(listener));
+    }
+
+    /** Returns what the readers of this store have found wrong with its rows. */
+    public RowFaults faults() {
+        return cache.faults();
+    }
+
+    /** Returns a resource, and like a list takes an unreadable one for absent. Never use it to decide on a change. */
+    public <S extends ResourceSpec, T extends ResourceStatus> Optional<Resource<S, T>> getIfReadable(
+            Type<S, T> type, String id) {
+        try {
+            return get(type, id);
+        } catch (UnreadableRowException e) {
+            incompleteLists.accept(type.kind(), e);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a resource's name even if its rows are unreadable. It searches all names of the kind. */
+    public Optional<String> indexedName(Key key) {
+        String prefix = Key.nameRow(key.kind(), "");
+        byte[] id = key.id().getBytes(StandardCharsets.UTF_8);
+        return view.list(prefix).stream()
+                .filter(entry -> Arrays.equals(entry.value(), id))
+                .map(entry -> entry.key().substring(prefix.length()))
+                .findFirst();
+    }
+
+    /** Returns whether a resource exists, readable or not. */
+    public boolean exists(Kind kind, String id) {
+        return view.get(new Key(kind, id).specRow()).isPresent();
     }
 
     /** Returns the underlying view. */
@@ -82,7 +138,17 @@ public final class Resources implements ResourceLookup {
 
     /** Returns the cluster that this store belongs to; empty during bootstrap. */
     public Optional<Resource<OwnClusterSpec, ClusterStatus>> ownCluster() {
-        return list(CoreKinds.OWN_CLUSTER).stream().findFirst();
+        ResourceCache.Listing clusters = cache.list(CoreKinds.CLUSTER, view);
+        for (var cluster : clusters.resources()) {
+            if (cluster.spec() instanceof OwnClusterSpec) {
+                return Optional.of(typed(cluster));
+            }
+        }
+        // Callers would fall back to the default settings.
+        if (clusters.fault().isPresent()) {
+            throw clusters.fault().get();
+        }
+        return Optional.empty();
     }
 
     /** Returns what the cluster shows to whom; the default until the cluster's row has arrived. */
@@ -97,7 +163,9 @@ public final class Resources implements ResourceLookup {
 
     @Override
     public <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(Type<S, T> type) {
-        List<Resource<ResourceSpec, ResourceStatus>> all = cache.list(type.kind(), view);
+        ResourceCache.Listing listing = cache.list(type.kind(), view);
+        listing.fault().ifPresent(fault -> incompleteLists.accept(type.kind(), fault));
+        List<Resource<ResourceSpec, ResourceStatus>> all = listing.resources();
         if (type.spec() == type.kind().specType()) {
             return allTyped(all);
         }
@@ -112,7 +180,7 @@ public final class Resources implements ResourceLookup {
      */
     public <S extends ResourceSpec, T extends ResourceStatus> Stream<Resource<S, T>> stream(Type<S, T> type) {
         return view.keys().list(KeyRange.prefix(Bytes.of(Key.specPrefix(type.kind())))).stream()
-                .flatMap(row -> get(type, StoreRow.of(row).id()).stream());
+                .flatMap(row -> getIfReadable(type, StoreRow.of(row).id()).stream());
     }
 
     @SuppressWarnings("unchecked") // the kind decides both types

@@ -13,6 +13,7 @@ import dev.covey.model.cluster.AuditSpec;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
+import dev.covey.model.json.StoredJson;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -95,7 +96,8 @@ public final class TransactionBuilder {
     /** Writes a status if it differs from what is there; the resource must still exist. */
     public TransactionBuilder status(Key key, ResourceStatus status) {
         Optional<StoreRow> row = view.get(key.statusRow());
-        byte[] content = RowCodec.status(status, row.map(StoreRow::value));
+        byte[] content =
+                row.map(old -> StoredJson.replacing(old.value(), status)).orElseGet(() -> StoredJson.bytes(status));
         if (row.isPresent() && Arrays.equals(row.get().value(), content)) {
             return this;
         }
@@ -131,7 +133,12 @@ public final class TransactionBuilder {
         return this;
     }
 
-    /** Puts a plain row. */
+    /** Puts a row that holds a stored record. */
+    public TransactionBuilder put(String row, Record content) {
+        return put(new RowMutation.Put(row, content));
+    }
+
+    /** Puts a row of plain bytes, such as an id or a number. */
     public TransactionBuilder put(String row, byte[] value) {
         changes.add(new RowMutation.Put(row, value));
         return this;

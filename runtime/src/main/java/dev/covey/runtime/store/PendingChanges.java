@@ -153,6 +153,6 @@ public final class PendingChanges implements StoreView {
     /** Returns the keys as if the changes were the next revision. Each call applies them all again. */
     @Override
     public KeySpace keys() {
-        return base.keys().apply(PreparedTransaction.writes(List.copyOf(changes.values())));
+        return base.keys().apply(PreparedTransaction.writes(base.keys(), List.copyOf(changes.values())));
     }
 }

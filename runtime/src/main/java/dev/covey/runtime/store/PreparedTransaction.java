@@ -68,7 +68,7 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
         List<KvTransaction.Compare> compares = new ArrayList<>();
         compares.add(new KvTransaction.ModifiedAt(LeaderClaim.KEY, claim.revision()));
         transaction.conditions().forEach(condition -> compares.addAll(compares(condition)));
-        List<KvTransaction.Write> writes = new ArrayList<>(writes(transaction.changes()));
+        List<KvTransaction.Write> writes = new ArrayList<>(writes(keys, transaction.changes()));
         if (!writes.isEmpty() && !transaction.requests().isEmpty()) {
             compares.addAll(RequestLog.stillNew(keys, transaction.requests().keySet()));
             transaction.requests().forEach((id, subject) -> writes.add(RequestLog.remember(id, subject)));
@@ -76,12 +76,13 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
         return new KvTransaction(compares, writes);
     }
 
-    /** Returns the writes that make these changes and mark their prefixes. */
-    public static List<KvTransaction.Write> writes(List<RowMutation> changes) {
+    /** Returns the writes that make these changes to the keys and mark their prefixes. */
+    public static List<KvTransaction.Write> writes(KeySpace before, List<RowMutation> changes) {
+        StoreView view = new KeySpaceView(before);
         List<KvTransaction.Write> writes = new ArrayList<>();
         Set<Bytes> markers = new LinkedHashSet<>();
         for (RowMutation mutation : changes) {
-            Bytes value = mutation instanceof RowMutation.Put put ? Bytes.wrap(put.value()) : null;
+            Bytes value = mutation instanceof RowMutation.Put put ? Bytes.wrap(put.valueIn(view)) : null;
             writes.add(new KvTransaction.Write(Bytes.of(mutation.key()), value));
             markers.add(PrefixMarkers.markerOf(mutation.key()));
         }

@@ -1,7 +1,10 @@
 package dev.covey.runtime.store;
 
+import dev.covey.model.json.StoredJson;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.RowCost;
+import java.util.Arrays;
+import java.util.Optional;
 
 /** A put or deletion of one row in a store transaction. */
 public sealed interface RowMutation {
@@ -19,9 +22,37 @@ public sealed interface RowMutation {
         return this instanceof Put put ? RowCost.bytes(Bytes.of(key()), Bytes.wrap(put.value())) : 0;
     }
 
-    /** Writes a row. */
+    /**
+     * Writes a row.
+     *
+     * @param content the stored record that the value encodes; empty if the value is final
+     */
     @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
-    record Put(String key, byte[] value) implements RowMutation {
+    record Put(String key, byte[] value, Optional<Record> content) implements RowMutation {
+
+        /** Writes exactly these bytes. */
+        public Put(String key, byte[] value) {
+            this(key, value, Optional.empty());
+        }
+
+        /** Writes a stored record. The commit keeps what a later release has put into the row. */
+        public Put(String key, Record content) {
+            this(key, StoredJson.bytes(content), Optional.of(content));
+        }
+
+        /** Returns the bytes that the row has after this write to a view. */
+        public byte[] valueIn(StoreView view) {
+            return content.flatMap(record -> view.get(key).map(row -> StoredJson.replacing(row.value(), record)))
+                    .orElse(value);
+        }
+
+        /** Returns whether the write would change the row. */
+        public boolean changes(StoreView view) {
+            return view.get(key)
+                    .filter(row -> Arrays.equals(row.value(), value) || Arrays.equals(row.value(), valueIn(view)))
+                    .isEmpty();
+        }
+
         /** The key; never the value, which may be secret. */
         @Override
         public String toString() {

@@ -1,7 +1,10 @@
 package dev.covey.runtime.store;
 
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.StoredJson;
 import dev.covey.runtime.keyspace.KeyValue;
 import java.util.Arrays;
+import java.util.function.Function;
 
 /**
  * A key and its value in the store, with their revisions.
@@ -17,6 +20,24 @@ public record StoreRow(String key, byte[] value, long createRevision, long modRe
     /** Converts a key-value pair to a row. */
     public static StoreRow of(KeyValue kv) {
         return new StoreRow(kv.key().utf8(), kv.value().shared(), kv.createRevision(), kv.modRevision(), kv.version());
+    }
+
+    /**
+     * Decodes the value as a stored record.
+     *
+     * @throws UnreadableRowException if that is impossible
+     */
+    public <T> T decode(Class<T> type) {
+        return decodeWith(json -> StoredJson.read(json, type));
+    }
+
+    /** Like {@link #decode}, with a decoder that fails with a {@link ProblemException}. */
+    public <T> T decodeWith(Function<byte[], T> decoder) {
+        try {
+            return decoder.apply(value);
+        } catch (ProblemException e) {
+            throw new UnreadableRowException(this, decoder, e.problem().message());
+        }
     }
 
     /** Returns the last segment of the key, which is the resource id. */

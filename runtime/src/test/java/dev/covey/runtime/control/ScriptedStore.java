@@ -124,7 +124,7 @@ public final class ScriptedStore implements Store, StoreLeadership {
     }
 
     private void apply(List<RowMutation> changes) {
-        keys = keys.apply(PreparedTransaction.writes(changes));
+        keys = keys.apply(PreparedTransaction.writes(keys, changes));
         keys.commitsAfter(keys.revision() - 1, KeyRange.all(), 1)
                 .forEach(commit -> notifyWatchers(new WatchBatch.Changes(commit)));
     }

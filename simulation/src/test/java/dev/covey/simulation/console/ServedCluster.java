@@ -58,7 +58,7 @@ final class ServedCluster implements AutoCloseable {
         Duration shift = Duration.between(NodeClock.BEGINNING, setup.now());
         simulation.machines().forEach(machine -> machine.clock().step(shift));
         TransactionBuilder rows = simulation.draft();
-        rows.put(FeatureLevel.latest().row());
+        FeatureLevel.latest().addTo(rows);
         for (Admin admin : setup.admins()) {
             rows.create(
                     ResourceMeta.first("a-" + admin.name(), admin.name(), setup.now()),
@@ -159,8 +159,9 @@ final class ServedCluster implements AutoCloseable {
     /** Puts the cluster into the state after an upgrade that has not been finalized. */
     void lowerFeatureLevel() {
         synchronized (simulation) {
-            FeatureLevel lower = new FeatureLevel(FeatureLevel.latest().number() - 1, new ReleaseVersion(0, 0, 0), "");
-            simulation.seed().commit(simulation.draft().put(lower.row()));
+            FeatureLevel lower =
+                    new FeatureLevel(FeatureLevel.latest().number() - 1, new ReleaseVersion(0, 0, 0), "", "3.6");
+            simulation.seed().commit(simulation.draft().put(FeatureLevel.ROW, lower));
         }
     }
 

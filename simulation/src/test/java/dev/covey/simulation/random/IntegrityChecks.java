@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** What rows must be to each other, whoever wrote at the same moment. */
@@ -48,8 +47,7 @@ final class IntegrityChecks {
                 check(ids.contains(text(name)), name.key() + " is the name of nothing");
             }
             for (StoreRow spec : store.view().list(Key.specPrefix(kind))) {
-                String name =
-                        RowCodec.read(kind, spec.value(), 0, Optional.empty()).name();
+                String name = RowCodec.read(kind, spec.value(), 0, _ -> {}).name();
                 boolean its = store.view()
                         .get(Key.nameRow(kind, name))
                         .filter(row -> text(row).equals(spec.id()))

@@ -4,6 +4,7 @@ import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
@@ -31,6 +32,7 @@ import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.UnreadableRowException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +60,14 @@ public final class RowLines {
 
     /** Tells of a change. */
     public void changed(RowChange change) {
+        try {
+            describe(change);
+        } catch (ProblemException | UnreadableRowException e) {
+            trace.say("row " + change.key(), "is damaged or repaired");
+        }
+    }
+
+    private void describe(RowChange change) {
         key(change.key(), "r/").ifPresent(key -> specChanged(key, change));
         key(change.key(), "s/").ifPresent(key -> statusChanged(key, change));
         if (change.key().startsWith(UsageCounter.PREFIX)) {
@@ -81,7 +91,7 @@ public final class RowLines {
     }
 
     private static Resource<ResourceSpec, ResourceStatus> spec(Key key, StoreRow row) {
-        return RowCodec.read(key.kind(), row.value(), row.modRevision(), Optional.empty());
+        return RowCodec.read(key.kind(), row.value(), row.modRevision(), _ -> {});
     }
 
     private void learn(Resource<ResourceSpec, ResourceStatus> resource) {

@@ -6,7 +6,7 @@ import dev.covey.model.files.ConfigCommand;
 import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.files.ConfigProtocol;
 import dev.covey.model.files.ConfigProtocol.HookResult;
-import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.process.ShellCommand;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public final class ConfigHookRunner {
         this.clock = clock;
         try {
             SecretFile.read(file, MAX_FILE_BYTES)
-                    .ifPresent(json -> Json.read(json, ConfigProtocol.Report.class)
+                    .ifPresent(json -> StoredJson.read(json, ConfigProtocol.Report.class)
                             .results()
                             .forEach(result -> results.put(result.path(), result)));
         } catch (ProblemException e) {
@@ -125,7 +125,7 @@ public final class ConfigHookRunner {
         results.put(
                 hook.path(),
                 new HookResult(hook.path(), fingerprint, result.exitCode(), result.output(), clock.instant()));
-        SecretFile.write(file, Json.bytes(currentResults()));
+        SecretFile.writeJson(file, currentResults());
     }
 
     private ConfigProtocol.Report currentResults() {

@@ -2,11 +2,13 @@ package dev.covey.agent.cluster.files;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.StoredAt;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.files.ConfigCommand;
 import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.files.ConfigProtocol;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
@@ -38,6 +40,7 @@ public final class ConfigReplica {
     private static final ConfigProtocol.Position START = new ConfigProtocol.Position("", 0);
 
     /** One state of the copy. Nobody modifies its collections. */
+    @StoredAt("file/config-index")
     record Snapshot(
             ConfigProtocol.Position position, NavigableMap<String, ConfigEntry> entries, List<ConfigCommand> hooks) {}
 
@@ -55,7 +58,7 @@ public final class ConfigReplica {
         this.contents = directory.resolve("contents");
         this.master = master;
         try {
-            SecretFile.read(index, MAX_INDEX_BYTES).ifPresent(json -> snapshot = Json.read(json, Snapshot.class));
+            SecretFile.read(index, MAX_INDEX_BYTES).ifPresent(json -> snapshot = StoredJson.read(json, Snapshot.class));
         } catch (ProblemException e) {
             LOG.warn("The copy of the configuration files is damaged and will be fetched again: {}", e.getMessage());
         }
@@ -108,7 +111,7 @@ public final class ConfigReplica {
                                 entry -> entries.put(change.path(), entry), () -> entries.remove(change.path()));
             }
             Snapshot next = new Snapshot(update.position(), entries, update.hooks());
-            SecretFile.write(index, Json.bytes(next));
+            SecretFile.writeJson(index, next);
             snapshot = next;
             deleteUnusedContents();
         }

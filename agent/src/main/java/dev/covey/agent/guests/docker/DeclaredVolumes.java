@@ -1,6 +1,8 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.model.StoredAt;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.VolumeItem;
@@ -28,6 +30,7 @@ record DeclaredVolumes(Path directory) {
     private static final int MAX_BYTES = 1 << 20;
 
     /** One volume: its name in the engine, its mount point, and its directory on the worker. */
+    @StoredAt("file/declared-volumes")
     record EngineVolume(String name, String path, String source) {}
 
     /** Records the volumes of a stopped container that is about to be replaced. */
@@ -48,7 +51,7 @@ record DeclaredVolumes(Path directory) {
                     && container.at("/State/StartedAt").asString("").startsWith("0001")) {
                 fill(docker, instance);
             }
-            SecretFile.write(file(instance), Json.bytes(List.copyOf(all)));
+            SecretFile.writeJson(file(instance), all.toArray(EngineVolume[]::new));
         }
     }
 
@@ -75,7 +78,7 @@ record DeclaredVolumes(Path directory) {
     /** Returns the recorded volumes of an instance. */
     List<EngineVolume> of(String instance) {
         return SecretFile.read(file(instance), MAX_BYTES)
-                .map(json -> List.of(Json.read(json, EngineVolume[].class)))
+                .map(json -> List.of(StoredJson.read(json, EngineVolume[].class)))
                 .orElse(List.of());
     }
 

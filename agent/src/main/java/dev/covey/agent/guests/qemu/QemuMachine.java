@@ -6,7 +6,7 @@ import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.guests.InstanceExit;
-import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -150,14 +150,14 @@ final class QemuMachine {
     VirtualHardware hardware() throws IOException {
         if (hardware.isEmpty()) {
             hardware = SecretFile.read(directory.resolve("hardware.json"), MAX_FILE_BYTES)
-                    .map(json -> Json.read(json, VirtualHardware.class));
+                    .map(json -> StoredJson.read(json, VirtualHardware.class));
         }
         return hardware.orElseThrow(
                 () -> new IOException("The record of the virtual machine's hardware is missing. Restart" + " it."));
     }
 
     void save(VirtualHardware now) {
-        SecretFile.write(directory.resolve("hardware.json"), Json.bytes(now));
+        SecretFile.writeJson(directory.resolve("hardware.json"), now);
         hardware = Optional.of(now);
     }
 

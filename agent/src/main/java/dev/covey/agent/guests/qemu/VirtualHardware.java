@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.qemu;
 
+import dev.covey.model.StoredAt;
 import dev.covey.model.guests.MachineSettings;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.MachineItem;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param dimms the sizes of the memory modules that were added after the boot, in bytes
  * @param iso SHA-256 of the ISO in its drive; empty for none
  */
+@StoredAt("file/hardware")
 record VirtualHardware(
         BootSettings boot, int cpus, List<Long> dimms, List<Disk> disks, List<NetworkCard> cards, String iso) {
 

@@ -1,7 +1,8 @@
 package dev.covey.agent.vpn.egress;
 
 import dev.covey.model.ProblemException;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
+import dev.covey.model.json.StoredJson;
 import dev.covey.pki.secretfile.SecretFile;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -33,6 +34,7 @@ public final class TrafficClasses {
     private static final int MAX_FILE_BYTES = 64 << 10;
     private static final Logger LOG = LoggerFactory.getLogger(TrafficClasses.class);
 
+    @StoredAt("file/traffic-classes")
     private record Saved(Map<String, Integer> byInbound) {}
 
     private final Path file;
@@ -42,7 +44,7 @@ public final class TrafficClasses {
         this.file = file;
         try {
             byInbound = SecretFile.read(file, MAX_FILE_BYTES)
-                    .map(json -> Json.read(json, Saved.class).byInbound())
+                    .map(json -> StoredJson.read(json, Saved.class).byInbound())
                     .orElse(Map.of());
         } catch (ProblemException e) {
             LOG.warn("cannot read {}; assigning traffic classes again", file, e);
@@ -69,7 +71,7 @@ public final class TrafficClasses {
         if (!next.equals(byInbound)) {
             byInbound = next;
             try {
-                SecretFile.write(file, Json.bytes(new Saved(next)));
+                SecretFile.writeJson(file, new Saved(next));
             } catch (ProblemException e) {
                 LOG.warn("cannot save the traffic classes", e);
             }

@@ -7,7 +7,6 @@ import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.json.Json;
 import dev.covey.model.net.DnsName;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -204,7 +203,7 @@ public final class DnsNameController implements Controller {
 
     /** Records a failure. Consecutive failures with the same reason emit one event. */
     private static ReconcilePlan failed(String key, PublishedName published, String why, ReconcileContext context) {
-        TransactionBuilder builder = context.newTransaction().put(key, Json.bytes(published.failed(why)));
+        TransactionBuilder builder = context.newTransaction().put(key, published.failed(why));
         if (!published.problem().equals(why)) {
             String text = "The DNS records of '%s' could not be updated. %s".formatted(published.name(), why);
             context.event(builder, new EventSpec(Severity.WARNING, "dns_name", "", text));
@@ -218,6 +217,6 @@ public final class DnsNameController implements Controller {
     }
 
     private static ReconcilePlan write(String key, PublishedName row, ReconcileContext context, String why) {
-        return ReconcilePlan.of(context.newTransaction().put(key, Json.bytes(row)), why);
+        return ReconcilePlan.of(context.newTransaction().put(key, row), why);
     }
 }

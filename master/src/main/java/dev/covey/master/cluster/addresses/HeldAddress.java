@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.addresses;
 
 import dev.covey.model.Copyable;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param problem the last error; empty if none
  */
 @Copyable
+@StoredAt(HeldAddress.ROW)
 public record HeldAddress(
         Optional<VirtualIp> ip, String node, String epoch, boolean waits, int attempt, boolean held, String problem)
         implements HeldAddressBuilder.With {
@@ -33,7 +34,7 @@ public record HeldAddress(
     }
 
     private static HeldAddress read(StoreRow row) {
-        return Json.read(row.value(), HeldAddress.class);
+        return row.decode(HeldAddress.class);
     }
 
     /** Returns a copy without an address that still records the last holder. */

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.addresses;
 
 import dev.covey.model.Copyable;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param problem why the DNS server has not accepted the update; empty if no error is known
  */
 @Copyable
+@StoredAt(PublishedName.ROW)
 public record PublishedName(
         String name, String server, List<String> addresses, String epoch, long number, boolean accepted, String problem)
         implements PublishedNameBuilder.With {
@@ -37,7 +38,7 @@ public record PublishedName(
 
     /** Reads the row with this key. */
     public static Optional<PublishedName> of(StoreView view, String row) {
-        return view.get(row).map(found -> Json.read(found.value(), PublishedName.class));
+        return view.get(row).map(found -> found.decode(PublishedName.class));
     }
 
     /** Returns a copy marked as accepted by the DNS server. */

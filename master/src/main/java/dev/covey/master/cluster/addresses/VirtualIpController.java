@@ -4,7 +4,6 @@ import dev.covey.model.Key;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
-import dev.covey.model.json.Json;
 import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -104,7 +103,7 @@ public final class VirtualIpController implements Controller {
     /** Records a failure. Consecutive failures with the same reason emit one event. */
     private static ReconcilePlan failed(HeldAddress held, String why, ReconcileContext context) {
         HeldAddress next = held.failed(why);
-        TransactionBuilder builder = context.newTransaction().put(HeldAddress.ROW, Json.bytes(next));
+        TransactionBuilder builder = context.newTransaction().put(HeldAddress.ROW, next);
         if (!held.problem().equals(why)) {
             String address = held.ip().map(VirtualIp::address).orElse("");
             String text = "The active master does not hold %s. %s".formatted(address, why);
@@ -118,6 +117,6 @@ public final class VirtualIpController implements Controller {
     }
 
     private static ReconcilePlan write(HeldAddress row, ReconcileContext context, String why) {
-        return ReconcilePlan.of(context.newTransaction().put(HeldAddress.ROW, Json.bytes(row)), why);
+        return ReconcilePlan.of(context.newTransaction().put(HeldAddress.ROW, row), why);
     }
 }

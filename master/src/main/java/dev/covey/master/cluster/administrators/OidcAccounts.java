@@ -142,7 +142,7 @@ final class OidcAccounts {
         }
         if (!settings.equals(OidcSettings.of(resources))) {
             settings.ifPresentOrElse(
-                    each -> builder.put(OidcSettings.ROW, Json.bytes(each)), () -> builder.delete(OidcSettings.ROW));
+                    each -> builder.put(OidcSettings.ROW, each), () -> builder.delete(OidcSettings.ROW));
         }
         return CommandPlan.of(builder, cluster, String.join("; ", details));
     }

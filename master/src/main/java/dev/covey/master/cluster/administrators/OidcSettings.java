@@ -3,9 +3,9 @@ package dev.covey.master.cluster.administrators;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.access.AdminSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param groupsClaim the claim that lists a user's groups
  */
+@StoredAt(OidcSettings.ROW)
 record OidcSettings(
         Provider provider, String clientId, SealedSecret clientSecret, String groupsClaim, List<GroupRole> roles) {
 
@@ -53,7 +54,7 @@ record OidcSettings(
     }
 
     static Optional<OidcSettings> of(Resources resources) {
-        return resources.view().get(ROW).map(row -> Json.read(row.value(), OidcSettings.class));
+        return resources.view().get(ROW).map(row -> row.decode(OidcSettings.class));
     }
 
     static OidcSettings require(Resources resources) {

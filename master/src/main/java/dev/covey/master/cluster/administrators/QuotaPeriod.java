@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.administrators;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Optional;
@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param offsetBytes the {@link OwnerTraffic} at the start of the period
  * @param startedAt cluster time
  */
+@StoredAt(QuotaPeriod.PREFIX)
 public record QuotaPeriod(long offsetBytes, Instant startedAt, Level level) {
 
     public static final String PREFIX = "x/owner-quota/";
@@ -33,6 +34,6 @@ public record QuotaPeriod(long offsetBytes, Instant startedAt, Level level) {
 
     /** Returns the period of the administrator with this id; empty without a data quota. */
     public static Optional<QuotaPeriod> of(StoreView view, String admin) {
-        return view.get(PREFIX + admin).map(row -> Json.read(row.value(), QuotaPeriod.class));
+        return view.get(PREFIX + admin).map(row -> row.decode(QuotaPeriod.class));
     }
 }

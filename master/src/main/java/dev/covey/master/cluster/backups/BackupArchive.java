@@ -2,7 +2,9 @@ package dev.covey.master.cluster.backups;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.StoredAt;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.passphrase.PassphraseCipher;
@@ -53,6 +55,7 @@ public record BackupArchive(
      * @param savedAt cluster time
      * @param version the Covey version
      */
+    @StoredAt("file/backup-origin")
     public record Origin(String cluster, String node, Instant savedAt, String version) {}
 
     /** Writes the backup to an existing, empty file. */
@@ -89,7 +92,7 @@ public record BackupArchive(
             return SnapshotCodec.readDiskRows(in, consumer);
         });
         return open(file, passphrase, (in, hasDiskRows) -> {
-            Origin origin = Json.read(part(in), Origin.class);
+            Origin origin = StoredJson.read(part(in), Origin.class);
             TrustBundle bundle = TrustBundle.parse(text(part(in)));
             MasterKeys keys = MasterKeys.parse(text(part(in)), bundle);
             boolean any = hasDiskRows && SnapshotCodec.readDiskRows(in, (_, _) -> {}) > 0;

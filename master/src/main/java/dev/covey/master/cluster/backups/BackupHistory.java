@@ -2,6 +2,7 @@ package dev.covey.master.cluster.backups;
 
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
@@ -24,6 +25,7 @@ public record BackupHistory(
         Optional<BackupSchedule> schedule, List<Resource<OperationSpec, OperationStatus>> operations) {
 
     /** The parameters of a backup; {@code to} overrides the configured destination. */
+    @StoredAt("parameters/backup")
     record Parameters(Optional<String> to) {}
 
     private static final Duration AGAIN = Duration.ofHours(1);

@@ -26,7 +26,7 @@ public record CertificateRenderer(Resources resources, Instant now) {
                 .forEach(item -> byFingerprint.put(item.fingerprint(), authority(item, true)));
         for (StoreRow row : resources.view().list(ObservedCertificates.PREFIX)) {
             ObservedCertificates held = ObservedCertificates.read(row);
-            boolean gone = resources.get(CoreKinds.NODE, row.id()).isEmpty();
+            boolean gone = !resources.exists(CoreKinds.NODE, row.id());
             String name =
                     resources.get(CoreKinds.NODE, row.id()).map(n -> n.name()).orElse(held.name());
             for (Item item : held.items()) {

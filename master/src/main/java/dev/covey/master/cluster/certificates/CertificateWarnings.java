@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.certificates;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
@@ -11,6 +11,7 @@ import java.util.List;
  *
  * @param warnings one sentence or two each
  */
+@StoredAt(CertificateWarnings.PREFIX)
 public record CertificateWarnings(List<String> warnings) {
 
     /** The prefix of all these rows. */
@@ -34,7 +35,7 @@ public record CertificateWarnings(List<String> warnings) {
     /** Returns the distinct warnings of all nodes. */
     public static List<String> all(StoreView view) {
         return view.list(PREFIX).stream()
-                .map(row -> Json.read(row.value(), CertificateWarnings.class))
+                .map(row -> row.decode(CertificateWarnings.class))
                 .flatMap(each -> each.warnings().stream())
                 .distinct()
                 .limit(MOST)
@@ -43,6 +44,6 @@ public record CertificateWarnings(List<String> warnings) {
 
     /** The change that writes it. */
     public RowMutation.Put put(String node) {
-        return new RowMutation.Put(row(node), Json.bytes(this));
+        return new RowMutation.Put(row(node), this);
     }
 }

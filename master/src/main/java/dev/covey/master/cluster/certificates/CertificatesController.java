@@ -4,7 +4,6 @@ import dev.covey.master.cluster.certificates.ObservedCertificates.Item;
 import dev.covey.model.Key;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -16,7 +15,6 @@ import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -87,7 +85,7 @@ public final class CertificatesController implements Controller {
         CertificateWarnings now = new CertificateWarnings(warnings);
         if (warnings.isEmpty()) {
             row.ifPresent(there -> builder.delete(there.key()));
-        } else if (row.filter(r -> Arrays.equals(r.value(), Json.bytes(now))).isEmpty()) {
+        } else if (now.put(node).changes(view)) {
             builder.put(now.put(node));
         }
     }

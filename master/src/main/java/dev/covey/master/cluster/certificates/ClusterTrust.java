@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.certificates;
 
 import dev.covey.model.SealedSecret;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param former the certificates (base64 of DER) of CAs that are no longer trusted, newest first. Together with the
  *     pinned keys, they identify nodes that were offline during a rotation.
  */
+@StoredAt(ClusterTrust.ROW)
 public record ClusterTrust(Anchor issuing, Optional<Anchor> successor, Optional<Anchor> leaving, List<String> former) {
 
     /** The key of the row. */
@@ -89,7 +90,7 @@ public record ClusterTrust(Anchor issuing, Optional<Anchor> successor, Optional<
 
     /** Decodes the row. */
     public static ClusterTrust read(StoreRow row) {
-        return Json.read(row.value(), ClusterTrust.class);
+        return row.decode(ClusterTrust.class);
     }
 
     /** Returns whether no rotation is in progress. */
@@ -145,6 +146,6 @@ public record ClusterTrust(Anchor issuing, Optional<Anchor> successor, Optional<
 
     /** The change that writes it. */
     public RowMutation.Put put() {
-        return new RowMutation.Put(ROW, Json.bytes(this));
+        return new RowMutation.Put(ROW, this);
     }
 }

@@ -72,7 +72,7 @@ public record DatabaseKeyRotation(RotationDependencies dependencies, Keys keys, 
 
     private List<Resource<NodeSpec, NodeStatus>> masters(JobContext context) {
         QuorumView quorum = dependencies.quorum().view();
-        return context.resources().list(CoreKinds.NODE).stream()
+        return context.resources().complete().list(CoreKinds.NODE).stream()
                 .filter(node -> node.spec().master() && quorum.member(node.id()).isPresent())
                 .toList();
     }

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.certificates;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.X509Fingerprint;
@@ -22,6 +22,7 @@ import javax.security.auth.x500.X500Principal;
  * @param items the node's own certificate first
  * @param trusted fingerprints of the CAs that the node trusts, the issuing one first
  */
+@StoredAt(ObservedCertificates.PREFIX)
 public record ObservedCertificates(String name, List<Item> items, List<String> trusted) {
 
     /** The prefix of all these rows. */
@@ -101,7 +102,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> t
 
     /** Decodes a row. */
     public static ObservedCertificates read(StoreRow row) {
-        return Json.read(row.value(), ObservedCertificates.class);
+        return row.decode(ObservedCertificates.class);
     }
 
     /** The node's own certificate. */
@@ -131,6 +132,6 @@ public record ObservedCertificates(String name, List<Item> items, List<String> t
 
     /** The change that writes it. */
     public RowMutation put(String node) {
-        return new RowMutation.Put(row(node), Json.bytes(this));
+        return new RowMutation.Put(row(node), this);
     }
 }

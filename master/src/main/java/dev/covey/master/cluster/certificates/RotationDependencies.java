@@ -65,7 +65,7 @@ public record RotationDependencies(
 
     /** Returns the nodes that a rotation waits for: those that are ready, and those that are restarting. */
     static List<Resource<NodeSpec, NodeStatus>> ready(JobContext context) {
-        return context.resources().list(CoreKinds.NODE).stream()
+        return context.resources().complete().list(CoreKinds.NODE).stream()
                 .filter(node ->
                         node.status().filter(NodeStatus::hasCurrentReports).isPresent())
                 .toList();

@@ -8,6 +8,7 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -36,6 +37,7 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
     public static final String DATABASE = "database-key-rotation";
 
     /** The digest of the authority that is to be replaced, and the id of the only node to rotate. */
+    @StoredAt("parameters/rotation")
     record Parameters(String from, Optional<String> node) {}
 
     @Override

@@ -6,6 +6,7 @@ import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.PluralForms;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import java.util.List;
@@ -30,6 +31,7 @@ public record CompromisedNodeJob(JobCommandRunner steps, NodeWorkloads workloads
      * @param renewable the ids of the resources that get certificates with new keys
      * @param manual sentences for the administrator
      */
+    @StoredAt("parameters/compromised-node")
     record Parameters(List<String> renewable, List<String> manual) {}
 
     @Override

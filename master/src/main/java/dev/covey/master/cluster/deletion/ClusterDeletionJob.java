@@ -118,7 +118,7 @@ public record ClusterDeletionJob(
 
     private void commit(JobContext context, ClusterTombstone tombstone) throws InterruptedException {
         context.stage(NODES);
-        context.resources().list(CoreKinds.NODE).stream()
+        context.resources().complete().list(CoreKinds.NODE).stream()
                 .filter(node -> metrics.latest(node.id()).isEmpty())
                 .forEach(node -> logUnreached(context, node.name()));
         commands.run(context, "commit", new RecordDeletion(context.operation(), tombstone, true));
@@ -130,7 +130,7 @@ public record ClusterDeletionJob(
     }
 
     private List<String> connectedWorkers(JobContext context) {
-        return context.resources().list(CoreKinds.NODE).stream()
+        return context.resources().complete().list(CoreKinds.NODE).stream()
                 .filter(node ->
                         !node.spec().mayVote() && metrics.latest(node.id()).isPresent())
                 .map(Resource::name)

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.deletion;
 
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.ClusterTombstone;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
@@ -14,13 +14,14 @@ import java.util.Optional;
  * @param operation id of the operation that deletes the cluster
  * @param committed true from the point of no return, when the nodes start to stop
  */
+@StoredAt(DeletionRecord.ROW)
 public record DeletionRecord(long incarnation, String operation, ClusterTombstone tombstone, boolean committed) {
 
     static final String ROW = "a/deletion";
 
     static Optional<DeletionRecord> of(StoreView view) {
         return view.get(ROW)
-                .map(row -> Json.read(row.value(), DeletionRecord.class))
+                .map(row -> row.decode(DeletionRecord.class))
                 .filter(record -> record.incarnation == view.incarnation());
     }
 

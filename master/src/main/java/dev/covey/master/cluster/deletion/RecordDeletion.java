@@ -8,7 +8,6 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.cluster.ClusterTombstone;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 
@@ -34,7 +33,7 @@ record RecordDeletion(String operation, ClusterTombstone tombstone, boolean comm
         var record = new DeletionRecord(resources.view().incarnation(), operation, tombstone, committed);
         TransactionBuilder builder = context.newTransaction()
                 .expectUnchanged(Key.specPrefix(CoreKinds.OPERATION))
-                .put(DeletionRecord.ROW, Json.bytes(record));
+                .put(DeletionRecord.ROW, record);
         return CommandPlan.of(builder, resources.needOwnCluster().key(), "operation " + operation);
     }
 }

@@ -9,6 +9,7 @@ import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.OperationStatus;
@@ -25,6 +26,7 @@ import java.util.Optional;
  */
 record StartClusterDeletion(String id, boolean force, StoreSealer seals) implements Command {
 
+    @StoredAt("parameters/cluster-deletion")
     record Parameters(boolean force) {}
 
     @Override

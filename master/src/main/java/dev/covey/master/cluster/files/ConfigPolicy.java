@@ -3,6 +3,7 @@ package dev.covey.master.cluster.files;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.files.ConfigCommand;
@@ -13,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Decides what a node may read, write and run. Every rule that covers a path applies to it. */
+@StoredAt(ConfigTree.RULES)
 record ConfigPolicy(List<ConfigRule> rules) {
     static final int MAX_RULES = 64;
     static final String PRIVATE = "private";

@@ -2,8 +2,8 @@ package dev.covey.master.cluster.files;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.StoredAt;
 import dev.covey.model.files.ConfigEntry;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import java.util.ArrayList;
@@ -25,6 +25,7 @@ final class ConfigTransaction {
     private static final int MAX_PRUNED = 256;
 
     /** Counts the current and the old versions that share one content. */
+    @StoredAt(ConfigTree.REFERENCES)
     record References(int current, int old) {
         boolean onlyOld() {
             return current == 0 && old > 0;
@@ -71,12 +72,12 @@ final class ConfigTransaction {
             builder.delete(ConfigTree.ENTRIES + path);
         } else {
             count(entry, 1, 0);
-            builder.put(ConfigTree.ENTRIES + path, Json.bytes(entry));
+            builder.put(ConfigTree.ENTRIES + path, entry);
         }
         if (entry.hasContent() && !old.map(ConfigEntry::digest).orElse("").equals(entry.digest())) {
             newFiles.add(entry);
         }
-        builder.put(ConfigTree.historyKey(version(), path), Json.bytes(new ConfigTree.Superseded(superseded)));
+        builder.put(ConfigTree.historyKey(version(), path), new ConfigTree.Superseded(superseded));
         List<StoreRow> versions = history.stream()
                 .filter(row -> ConfigTree.pathOf(row).equals(path))
                 .toList();
@@ -104,7 +105,7 @@ final class ConfigTransaction {
     private void prune(StoreRow row) {
         history.remove(row);
         builder.delete(row.key());
-        Json.read(row.value(), ConfigTree.Superseded.class).entries().forEach(entry -> count(entry, 0, -1));
+        row.decode(ConfigTree.Superseded.class).entries().forEach(entry -> count(entry, 0, -1));
     }
 
     /** Throws if the change grows the tree beyond its limits. */
@@ -130,13 +131,11 @@ final class ConfigTransaction {
             if (count.current() + count.old() == 0) {
                 builder.delete(ConfigTree.REFERENCES + digest).delete(ConfigTree.CONTENTS + digest);
             } else {
-                builder.put(ConfigTree.REFERENCES + digest, Json.bytes(count));
+                builder.put(ConfigTree.REFERENCES + digest, count);
             }
         });
         return builder.expect(ConfigTree.HEAD, tree.revision(ConfigTree.HEAD))
-                .put(
-                        ConfigTree.HEAD,
-                        Json.bytes(new ConfigTree.Head(version(), floor, entries, usedBytes, historyBytes)));
+                .put(ConfigTree.HEAD, new ConfigTree.Head(version(), floor, entries, usedBytes, historyBytes));
     }
 
     private boolean isHistoryFull() {

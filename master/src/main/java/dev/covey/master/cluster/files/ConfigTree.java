@@ -3,10 +3,10 @@ package dev.covey.master.cluster.files;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.Key;
 import dev.covey.model.ProblemException;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.files.ConfigProtocol;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.util.HexFormat;
@@ -44,9 +44,11 @@ public record ConfigTree(StoreView view) {
      * @param floor the history names every path that changed after this version
      * @param historyBytes the size of the contents that only old versions refer to
      */
+    @StoredAt(HEAD)
     record Head(long version, long floor, int entries, long usedBytes, long historyBytes) {}
 
     /** A history row: the entry that a change replaced and, for a deletion, its marker. */
+    @StoredAt(HISTORY)
     record Superseded(List<ConfigEntry> entries) {}
 
     /**
@@ -68,7 +70,7 @@ public record ConfigTree(StoreView view) {
     }
 
     <T> Optional<T> read(String key, Class<T> type) {
-        return view.get(key).map(row -> Json.read(row.value(), type));
+        return view.get(key).map(row -> row.decode(type));
     }
 
     Head head() {
@@ -89,7 +91,7 @@ public record ConfigTree(StoreView view) {
 
     /** Returns the entries whose paths start with a prefix, parents first. */
     Stream<ConfigEntry> entries(String prefix) {
-        return view.list(ENTRIES + prefix).stream().map(row -> Json.read(row.value(), ConfigEntry.class));
+        return view.list(ENTRIES + prefix).stream().map(row -> row.decode(ConfigEntry.class));
     }
 
     Stream<String> paths() {
@@ -106,7 +108,7 @@ public record ConfigTree(StoreView view) {
     List<ConfigEntry> history(String path) {
         Stream<ConfigEntry> old = view.list(HISTORY).stream()
                 .filter(row -> pathOf(row).equals(path))
-                .flatMap(row -> Json.read(row.value(), Superseded.class).entries().stream());
+                .flatMap(row -> row.decode(Superseded.class).entries().stream());
         return Stream.concat(old, entry(path).stream()).toList().reversed();
     }
 

@@ -9,7 +9,6 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.files.ConfigProtocol;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
@@ -45,10 +44,9 @@ record RecordHookResults(Resource<NodeSpec, NodeStatus> node, ConfigProtocol.Rep
         TransactionBuilder builder = context.newTransaction();
         if (!results.equals(tree.results(node.id()))) {
             context.resources().require(CoreKinds.NODE, node.id());
-            builder.put(ConfigTree.RESULTS + node.id(), Json.bytes(new ConfigProtocol.Report(results)));
+            builder.put(ConfigTree.RESULTS + node.id(), new ConfigProtocol.Report(results));
             view.list(ConfigTree.RESULTS).stream()
-                    .filter(row ->
-                            context.resources().get(CoreKinds.NODE, row.id()).isEmpty())
+                    .filter(row -> !context.resources().exists(CoreKinds.NODE, row.id()))
                     .limit(MAX_DROPPED)
                     .forEach(row -> builder.delete(row.key()));
         }

@@ -6,7 +6,6 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +38,7 @@ record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implement
         FieldChecks.maxCount("rules", rules.size(), ConfigPolicy.MAX_RULES);
         rules.sort(Comparator.comparing(ConfigRule::path));
         return CommandPlan.of(
-                transaction.finish().put(ConfigTree.RULES, Json.bytes(new ConfigPolicy(rules))),
+                transaction.finish().put(ConfigTree.RULES, new ConfigPolicy(rules)),
                 resources.needOwnCluster().key(),
                 "/" + path);
     }

@@ -3,7 +3,7 @@ package dev.covey.master.cluster.firewall;
 import dev.covey.master.cluster.firewall.rules.FirewallConfig;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param pending a change that nodes enforce on trial until it is confirmed or expires
  */
+@StoredAt(StoredFirewall.ROW)
 public record StoredFirewall(Version confirmed, Optional<Pending> pending) {
     /** The key of the row. */
     public static final String ROW = "firewall/config";
@@ -45,7 +46,7 @@ public record StoredFirewall(Version confirmed, Optional<Pending> pending) {
     /** Reads the row, or returns a disabled firewall. */
     public static StoredFirewall read(StoreView view) {
         return view.get(ROW)
-                .map(row -> Json.read(row.value(), StoredFirewall.class))
+                .map(row -> row.decode(StoredFirewall.class))
                 .orElseGet(() -> of(new Version("initial", TEMPLATE, Map.of(), "")));
     }
 
@@ -73,7 +74,7 @@ public record StoredFirewall(Version confirmed, Optional<Pending> pending) {
     TransactionBuilder write(StoreView view) {
         return new TransactionBuilder(view)
                 .expect(ROW, view.get(ROW).map(StoreRow::modRevision).orElse(0L))
-                .put(ROW, Json.bytes(this));
+                .put(ROW, this);
     }
 
     /** Returns whether the confirmed configuration turns the firewall on. */

@@ -13,6 +13,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
@@ -44,6 +45,7 @@ public record LinkCluster(
     public static final String TYPE = "cluster-link";
 
     /** The linked cluster's id. */
+    @StoredAt("parameters/cluster-link")
     record Parameters(String cluster) {}
 
     private static final int MOST = 100;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
@@ -11,18 +11,21 @@ import java.util.List;
  * The addresses that an agent found on its machine when it last registered, in the row {@code o/addresses/ID}. They
  * include addresses that are in none of the node's network links.
  */
+@StoredAt(ObservedAddresses.PREFIX)
 public record ObservedAddresses(List<String> addresses) {
+    static final String PREFIX = "o/addresses/";
+
     private static final int MAX_ADDRESSES = 64;
 
     /** Returns the key of a node's row. */
     public static String row(String node) {
-        return "o/addresses/" + node;
+        return PREFIX + node;
     }
 
     /** Returns a node's addresses; none if it has not reported any. */
     public static List<String> of(StoreView view, String node) {
         return view.get(row(node))
-                .map(row -> Json.read(row.value(), ObservedAddresses.class).addresses())
+                .map(row -> row.decode(ObservedAddresses.class).addresses())
                 .orElse(List.of());
     }
 
@@ -37,6 +40,6 @@ public record ObservedAddresses(List<String> addresses) {
                 .toList();
         return addresses.isEmpty()
                 ? new RowMutation.Delete(row(node))
-                : new RowMutation.Put(row(node), Json.bytes(new ObservedAddresses(addresses)));
+                : new RowMutation.Put(row(node), new ObservedAddresses(addresses));
     }
 }

@@ -6,10 +6,10 @@ import dev.covey.model.Copyable;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.model.cluster.nodes.PlannedAbsence;
 import dev.covey.model.guests.MachineSettings;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param absence the planned absence that the agent has announced; the first report after the agent restarts removes it
  */
 @Copyable
+@StoredAt(ObservedNode.PREFIX)
 public record ObservedNode(
         String version,
         List<String> warnings,
@@ -157,11 +158,11 @@ public record ObservedNode(
     }
 
     private static ObservedNode read(StoreRow row) {
-        return Json.read(row.value(), ObservedNode.class);
+        return row.decode(ObservedNode.class);
     }
 
     /** The change that writes it. */
     public RowMutation put(String node) {
-        return new RowMutation.Put(row(node), Json.bytes(this));
+        return new RowMutation.Put(row(node), this);
     }
 }

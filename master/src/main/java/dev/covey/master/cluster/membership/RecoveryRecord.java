@@ -1,9 +1,8 @@
 package dev.covey.master.cluster.membership;
 
 import dev.covey.model.Epoch;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
-import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -22,6 +21,7 @@ import java.util.Optional;
  * @param lost the excluded masters
  * @param had the survivor's log position
  */
+@StoredAt(RecoveryRecord.PREFIX)
 public record RecoveryRecord(
         long incarnation, Instant at, String by, String survivor, String name, List<Lost> lost, LogPosition had) {
 
@@ -47,8 +47,7 @@ public record RecoveryRecord(
     /** Returns all recoveries, oldest first. */
     public static List<RecoveryRecord> all(StoreView view) {
         return view.list(PREFIX).stream()
-                .map(StoreRow::value)
-                .map(value -> Json.read(value, RecoveryRecord.class))
+                .map(row -> row.decode(RecoveryRecord.class))
                 .sorted(Comparator.comparingLong(RecoveryRecord::incarnation))
                 .toList();
     }
@@ -65,7 +64,7 @@ public record RecoveryRecord(
 
     /** The change that writes it. */
     public RowMutation.Put put() {
-        return new RowMutation.Put(PREFIX + incarnation, Json.bytes(this));
+        return new RowMutation.Put(PREFIX + incarnation, this);
     }
 
     /** Returns the explanation sent to a node that the cluster no longer knows. */

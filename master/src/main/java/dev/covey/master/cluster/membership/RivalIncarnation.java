@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.membership;
 
 import dev.covey.model.Epoch;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
@@ -15,9 +15,10 @@ import java.util.Optional;
  * @param node the address of the master that runs the other incarnation, or the name of a node that follows that master
  * @param seenAt cluster time
  */
+@StoredAt(RivalIncarnation.PREFIX)
 public record RivalIncarnation(long incarnation, String node, Instant seenAt) {
     /** Followed by this cluster's incarnation, so that a new one starts without the warning. */
-    private static final String PREFIX = "o/rival/";
+    static final String PREFIX = "o/rival/";
 
     private static final String WARNING = "This cluster also runs elsewhere";
     private static final Duration REFRESH = Duration.ofSeconds(15);
@@ -27,7 +28,7 @@ public record RivalIncarnation(long incarnation, String node, Instant seenAt) {
     public Optional<RowMutation.Put> put(StoreView view) {
         return seenAfter(view, seenAt.minus(REFRESH)).isPresent()
                 ? Optional.empty()
-                : Optional.of(new RowMutation.Put(PREFIX + view.incarnation(), Json.bytes(this)));
+                : Optional.of(new RowMutation.Put(PREFIX + view.incarnation(), this));
     }
 
     /** Returns the cluster's warning while a rival keeps being seen. */
@@ -49,7 +50,7 @@ public record RivalIncarnation(long incarnation, String node, Instant seenAt) {
 
     private static Optional<RivalIncarnation> seenAfter(StoreView view, Instant since) {
         return view.get(PREFIX + view.incarnation())
-                .map(row -> Json.read(row.value(), RivalIncarnation.class))
+                .map(row -> row.decode(RivalIncarnation.class))
                 .filter(rival -> rival.seenAt().isAfter(since));
     }
 }

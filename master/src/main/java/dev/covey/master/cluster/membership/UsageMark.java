@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param earlier the last counted batch of each earlier core epoch, newest first
  * @param countedAt when the batch was counted, in cluster time
  */
+@StoredAt(UsageMark.PREFIX)
 public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earlier, Optional<Instant> countedAt) {
     /** The prefix of all marks. */
     public static final String PREFIX = "u/";
@@ -48,7 +49,7 @@ public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earli
 
     /** Reads a row. */
     public static UsageMark read(StoreRow row) {
-        return Json.read(row.value(), UsageMark.class);
+        return row.decode(UsageMark.class);
     }
 
     /** Whether a batch is counted already. */
@@ -89,6 +90,6 @@ public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earli
 
     /** The change that writes it. */
     public RowMutation put(String node) {
-        return new RowMutation.Put(row(node), Json.bytes(this));
+        return new RowMutation.Put(row(node), this);
     }
 }

@@ -9,7 +9,6 @@ import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.model.cluster.WebhookSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Effect;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
@@ -142,7 +141,7 @@ record NotificationChannel(
         List<Duration> delays = pacing().retryDelays();
         Duration delay = delays.get(Math.min(cursor.failures(), delays.size() - 1));
         TransactionBuilder builder = context.newTransaction();
-        builder.put(row, Json.bytes(cursor.failed(cause, context.time().plus(delay))));
+        builder.put(row, cursor.failed(cause, context.time().plus(delay)));
         if (cursor.failures() == 0) {
             context.event(
                     builder,

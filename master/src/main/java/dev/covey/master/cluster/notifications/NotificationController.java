@@ -5,7 +5,6 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.Effect;
@@ -79,7 +78,7 @@ public final class NotificationController implements Controller {
                         .orElse("");
                 failures.put(
                         List.of(channel, webhook),
-                        Json.read(row.value(), NotificationCursor.class).failures());
+                        row.decode(NotificationCursor.class).failures());
             }
         }
         return failures;
@@ -223,7 +222,7 @@ public final class NotificationController implements Controller {
         }
 
         private ReconcilePlan write(NotificationCursor cursor, String why) {
-            return ReconcilePlan.of(context.newTransaction().put(row, Json.bytes(cursor)), why);
+            return ReconcilePlan.of(context.newTransaction().put(row, cursor), why);
         }
     }
 }

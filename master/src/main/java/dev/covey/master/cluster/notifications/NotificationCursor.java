@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.notifications;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param deliveredAt when the receiver last accepted a message
  * @param generation of the receiver's settings when a message was last sent
  */
+@StoredAt("e/CHANNEL/")
 record NotificationCursor(
         String delivered,
         String sending,
@@ -32,7 +33,7 @@ record NotificationCursor(
     }
 
     static Optional<NotificationCursor> of(StoreView view, String row) {
-        return view.get(row).map(stored -> Json.read(stored.value(), NotificationCursor.class));
+        return view.get(row).map(stored -> stored.decode(NotificationCursor.class));
     }
 
     boolean isSending() {

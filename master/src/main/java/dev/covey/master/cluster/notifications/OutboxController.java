@@ -6,7 +6,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.WebhookSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.EffectUpdate;
@@ -113,7 +112,7 @@ public final class OutboxController implements Controller {
                 .key();
         return ReconcilePlan.of(
                         context.newTransaction()
-                                .put(CURSORS + id, Json.bytes(cursor.sendingUpTo(oldest, context.epoch(), generation))),
+                                .put(CURSORS + id, cursor.sendingUpTo(oldest, context.epoch(), generation)),
                         "sending a message")
                 .with(delivery(id, oldest, context));
     }
@@ -126,7 +125,7 @@ public final class OutboxController implements Controller {
                 return ReconcilePlan.of(
                         context.newTransaction()
                                 .delete(cursor.sending())
-                                .put(row, Json.bytes(cursor.accepted(context.time(), Duration.ZERO))),
+                                .put(row, cursor.accepted(context.time(), Duration.ZERO)),
                         "a message was delivered");
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
@@ -139,9 +138,7 @@ public final class OutboxController implements Controller {
 
     private static WebhookEffect delivery(String id, String key, ReconcileContext context) {
         return new WebhookEffect(
-                CURSORS + id,
-                id,
-                Json.read(context.view().get(key).orElseThrow().value(), WebhookMessage.class));
+                CURSORS + id, id, context.view().get(key).orElseThrow().decode(WebhookMessage.class));
     }
 
     private static TransactionBuilder dropOldest(String id, ReconcileContext context) {

@@ -17,7 +17,6 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.InstantSource;
 import java.util.List;
@@ -103,8 +102,7 @@ public record SyslogEndpoints(CommandExecutor executor, SyslogSender sender, Ins
             TransactionBuilder builder = context.newTransaction();
             if (!target.equals(SyslogTarget.of(context.resources().view()))) {
                 target.ifPresentOrElse(
-                        other -> builder.put(SyslogTarget.ROW, Json.bytes(other)),
-                        () -> builder.delete(SyslogTarget.ROW));
+                        other -> builder.put(SyslogTarget.ROW, other), () -> builder.delete(SyslogTarget.ROW));
             }
             return CommandPlan.of(
                     builder,

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.notifications;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.model.net.HostPort;
 import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param tls false for plain TCP
  */
+@StoredAt(SyslogTarget.ROW)
 record SyslogTarget(HostPort server, boolean tls) {
 
     static final String ROW = "a/syslog";
@@ -28,7 +29,7 @@ record SyslogTarget(HostPort server, boolean tls) {
     }
 
     static Optional<SyslogTarget> of(StoreView view) {
-        return view.get(ROW).map(row -> Json.read(row.value(), SyslogTarget.class));
+        return view.get(ROW).map(row -> row.decode(SyslogTarget.class));
     }
 
     String url() {

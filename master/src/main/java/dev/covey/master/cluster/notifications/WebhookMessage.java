@@ -2,6 +2,7 @@ package dev.covey.master.cluster.notifications;
 
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
@@ -16,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param at cluster time
  * @param user the VPN user that the event is about, as of the time of the event
  */
+@StoredAt(WebhookOutbox.PREFIX)
 public record WebhookMessage(String id, Instant at, EventSpec event, Optional<Account> user) {
 
     /** What a shop or a bot needs to know about a user. */

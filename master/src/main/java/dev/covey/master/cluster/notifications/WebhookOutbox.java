@@ -2,7 +2,6 @@ package dev.covey.master.cluster.notifications;
 
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.WebhookSettings;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
@@ -36,7 +35,7 @@ public final class WebhookOutbox {
             WebhookSettings settings = webhook.spec().settings();
             if (settings.users() && settings.wants(message.event().reason())) {
                 String row = prefix(webhook.id()) + message.id();
-                builder.expectAbsent(row).put(row, Json.bytes(message));
+                builder.expectAbsent(row).put(row, message);
             }
         }
     }

@@ -6,18 +6,17 @@ import dev.covey.master.cluster.notifications.MailEffect;
 import dev.covey.master.platform.operations.OperationEffect;
 import dev.covey.master.platform.operations.OperationProgress;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.ConfirmationCode;
 import dev.covey.model.cluster.MailSettings;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.cluster.OwnClusterSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.StoreRow;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
@@ -28,6 +27,7 @@ import java.util.Optional;
 record ConfirmationMailer(Resource<OperationSpec, OperationStatus> operation, ReconcileContext situation) {
 
     /** The stored state: the epoch of the last send attempt and whether its outcome is known. */
+    @StoredAt(OperationEffect.PREFIX + "ID/code")
     private record Sent(String epoch, boolean ended) {}
 
     static String row(String operation) {
@@ -59,15 +59,14 @@ record ConfirmationMailer(Resource<OperationSpec, OperationStatus> operation, Re
 
     /** Returns a plan that records the email's state and sends it if still pending. */
     ReconcilePlan plan(TransactionBuilder builder, String why) {
-        Optional<Sent> sent =
-                situation.view().get(row(operation.id())).map(StoreRow::value).map(v -> Json.read(v, Sent.class));
+        Optional<Sent> sent = situation.view().get(row(operation.id())).map(row -> row.decode(Sent.class));
         if (settings().isEmpty() || sent.filter(Sent::ended).isPresent()) {
             return ReconcilePlan.of(builder, why);
         }
         boolean ended = situation.news().stream().anyMatch(ConfirmationMailer::isEnd);
         Sent now = new Sent(situation.epoch(), ended);
         if (!sent.equals(Optional.of(now))) {
-            builder.put(row(operation.id()), Json.bytes(now));
+            builder.put(row(operation.id()), now);
         }
         ReconcilePlan plan = ReconcilePlan.of(builder, why);
         return ended ? plan : plan.with(new MailEffect(row(operation.id()), letter()));

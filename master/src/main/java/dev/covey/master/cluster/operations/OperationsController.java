@@ -6,6 +6,7 @@ import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.OperationProgress;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.ConfirmationCode;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
@@ -14,7 +15,6 @@ import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.cluster.OperationStatus.State;
 import dev.covey.model.json.EnumNames;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.EffectScope;
@@ -24,7 +24,6 @@ import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreRow;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -35,6 +34,7 @@ import java.util.stream.Stream;
 /** Starts, resumes and cancels long-running operations and writes their status. Keyed by operation id. */
 public final class OperationsController implements Controller {
     /** The stored marker of a running attempt. */
+    @StoredAt(OperationEffect.PREFIX)
     private record Running(int attempt, String epoch) {}
 
     private final JobRegistry jobs;
@@ -186,8 +186,7 @@ public final class OperationsController implements Controller {
         Running running = new Running(operation.spec().attempt(), context.epoch());
         return context.view()
                 .get(OperationEffect.row(operation.id()))
-                .map(StoreRow::value)
-                .map(v -> Json.read(v, Running.class))
+                .map(row -> row.decode(Running.class))
                 .equals(Optional.of(running));
     }
 
@@ -221,9 +220,9 @@ public final class OperationsController implements Controller {
             emitEvent(operation, now, context, builder);
             return ReconcilePlan.of(builder, message);
         }
-        byte[] running = Json.bytes(new Running(now.attempt(), context.epoch()));
+
         if (!isOfThisTerm(operation, context)) {
-            builder.put(row, running);
+            builder.put(row, new Running(now.attempt(), context.epoch()));
         }
         return ReconcilePlan.of(builder, message).with(new OperationEffect(operation.id(), operation.spec()));
     }

@@ -5,6 +5,7 @@ import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.requests.JobRequest;
 import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.ProgramSet;
 import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.InstallPackages;
@@ -27,6 +28,7 @@ public record PrepareNodeJob(NodeRequestBroker broker) implements OperationJob {
      *
      * @param node the node's id
      */
+    @StoredAt("parameters/node-preparation")
     record Parameters(String node, List<ProgramSet> sets) {}
 
     @Override

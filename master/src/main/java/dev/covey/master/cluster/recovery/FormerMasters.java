@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.recovery;
 
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
@@ -15,8 +15,9 @@ import java.util.List;
  *
  * @param at when this incarnation began
  */
+@StoredAt(FormerMasters.ROW)
 public record FormerMasters(Instant at, List<Address> masters) {
-    private static final String ROW = "h/former-masters";
+    static final String ROW = "h/former-masters";
 
     /** After this long, their addresses probably belong to somebody else. */
     private static final Duration WATCHED_FOR = Duration.ofDays(30);
@@ -42,13 +43,13 @@ public record FormerMasters(Instant at, List<Address> masters) {
     }
 
     RowMutation.Put put() {
-        return new RowMutation.Put(ROW, Json.bytes(this));
+        return new RowMutation.Put(ROW, this);
     }
 
     /** Returns the masters that are still worth asking. */
     public static List<Address> watched(StoreView view, Instant now) {
         return view.get(ROW)
-                .map(row -> Json.read(row.value(), FormerMasters.class))
+                .map(row -> row.decode(FormerMasters.class))
                 .filter(former -> now.isBefore(former.at().plus(WATCHED_FOR)))
                 .map(FormerMasters::masters)
                 .orElse(List.of());

@@ -11,12 +11,12 @@ import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.AuditSpec;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.files.ConfigEntry;
-import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyEvent;
 import dev.covey.runtime.keyspace.KeySpaceCommit;
 import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.store.StoreRow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,8 +80,8 @@ public record LostChange(
         String path = key.substring(ConfigTree.ENTRIES.length());
         Optional<ConfigEntry.Author> author = event.kind() == KeyEvent.Kind.DELETE
                 ? Optional.empty()
-                : Optional.of(Json.read(event.current().value().shared(), ConfigEntry.class)
-                        .author());
+                : Optional.of(
+                        StoreRow.of(event.current()).decode(ConfigEntry.class).author());
         return Optional.of(new LostChange(
                 event.current().modRevision(),
                 what(event),
@@ -112,7 +112,7 @@ public record LostChange(
             return Optional.empty();
         }
         try {
-            return Optional.of(RowCodec.read(kind, row.value().shared(), row.modRevision(), Optional.empty()));
+            return Optional.of(RowCodec.read(kind, row.value().shared(), row.modRevision(), _ -> {}));
         } catch (ProblemException e) {
             return Optional.empty();
         }

@@ -55,7 +55,7 @@ public record NewEpoch(
                 .ifPresent(node -> builder.update(node, node.spec().withRoles(AddMaster.voting(node.spec()))));
         resources.list(CoreKinds.JOIN_STRING).forEach(builder::delete);
         resources.list(CoreKinds.SESSION).forEach(builder::delete);
-        return next.apply(PreparedTransaction.writes(builder.changes()));
+        return next.apply(PreparedTransaction.writes(next, builder.changes()));
     }
 
     private TransactionBuilder withRecoveryEvent(Resources current) {

@@ -8,7 +8,9 @@ import dev.covey.master.cluster.membership.RivalIncarnation;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.model.Resource;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.ClusterStatus.State;
 import dev.covey.model.cluster.CoreKinds;
@@ -41,6 +43,7 @@ import java.util.stream.Stream;
 /** Computes this cluster's overall state and warnings. Uses a single key. */
 public final class ClusterController implements Controller {
     private static final String SELF = "self";
+    private static final String UNREADABLE_ROWS = "Some stored rows are unreadable. See 'covey repair list'.";
     private static final Duration OFTEN = Duration.ofSeconds(5);
 
     private final LeaderHealth health;
@@ -96,8 +99,25 @@ public final class ClusterController implements Controller {
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         return context.resources()
                 .ownCluster()
-                .map(cluster -> plan(cluster, context).withRequeueAfter(OFTEN))
+                .map(cluster -> context.resources()
+                        .faults()
+                        .isolate(() -> plan(cluster, context))
+                        .orElseGet(() -> reportOnlyUnreadableRows(cluster, context))
+                        .withRequeueAfter(OFTEN))
                 .orElse(ReconcilePlan.later(OFTEN));
+    }
+
+    /** The status itself needs one of the rows, so the other warnings stay as they were. */
+    private static ReconcilePlan reportOnlyUnreadableRows(
+            Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+        List<String> warnings = Stream.concat(
+                        cluster.status().stream().flatMap(old -> old.warnings().stream()), Stream.of(UNREADABLE_ROWS))
+                .distinct()
+                .toList();
+        ClusterStatus now = new ClusterStatus(State.DEGRADED, UNREADABLE_ROWS, warnings);
+        TransactionBuilder builder = context.newTransaction().status(cluster.key(), now);
+        emitEvents(context, builder, cluster, now, false);
+        return ReconcilePlan.of(builder, UNREADABLE_ROWS);
     }
 
     private ReconcilePlan plan(Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
@@ -115,7 +135,10 @@ public final class ClusterController implements Controller {
         Optional<StoreCapacity> capacity = CapacityMonitor.smallest(nodes, context.untrackedView());
         capacity.flatMap(smallest -> CapacityMonitor.warning(smallest, context.untrackedView(), known))
                 .ifPresent(warnings::add);
+        Optional<String> unreadable = unreadableRows(untracked);
+        unreadable.ifPresent(warnings::add);
         ClusterStatus now = fullDisk(nodes, context.untrackedView())
+                .or(() -> unreadable)
                 .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
                 .orElseGet(() -> computeStatus(
                         nodes,
@@ -133,6 +156,16 @@ public final class ClusterController implements Controller {
         linkEvents(cluster.key().toString(), known, warnings).forEach(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         return ReconcilePlan.of(builder, "the cluster is " + EnumNames.of(now.state()) + why);
+    }
+
+    /** Also lists the kinds that no controller reads, such as secrets. A list that has not changed costs nothing. */
+    private static Optional<String> unreadableRows(Resources resources) {
+        KindCatalog.ALL.stream()
+                .filter(kind -> kind.named() && !kind.has(Kind.Trait.NUMEROUS))
+                .forEach(kind -> resources.list(kind.type()));
+        return resources.faults().unreadable(resources.view()).stream()
+                .findAny()
+                .map(_ -> UNREADABLE_ROWS);
     }
 
     /** Returns one event for each network link that has gone down or come back, whoever is affected. */
@@ -245,6 +278,7 @@ public final class ClusterController implements Controller {
         return ClusterWarnings.isClock(warning)
                         || RivalIncarnation.isWarning(warning)
                         || CapacityMonitor.isWarning(warning)
+                        || warning.equals(UNREADABLE_ROWS)
                         || warning.startsWith(CertificateWarnings.BEGINNING)
                 ? Severity.ALARM
                 : Severity.WARNING;

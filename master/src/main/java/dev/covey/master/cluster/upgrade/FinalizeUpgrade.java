@@ -25,7 +25,7 @@ record FinalizeUpgrade() implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        UpgradeState state = new UpgradeState(context.resources());
+        UpgradeState state = new UpgradeState(context.resources().complete());
         FeatureLevel latest = FeatureLevel.latest();
         TransactionBuilder builder = context.newTransaction();
         if (state.level().number() < latest.number()) {
@@ -38,8 +38,8 @@ record FinalizeUpgrade() implements Command {
             }
             builder.expectUnchanged(Key.specPrefix(CoreKinds.NODE))
                     .expectUnchanged(ObservedNode.PREFIX)
-                    .expectUnchanged(Key.specPrefix(CoreKinds.OPERATION))
-                    .put(latest.row());
+                    .expectUnchanged(Key.specPrefix(CoreKinds.OPERATION));
+            latest.addTo(builder);
         }
         return CommandPlan.of(builder, context.resources().needOwnCluster().key(), "feature level " + latest.number());
     }

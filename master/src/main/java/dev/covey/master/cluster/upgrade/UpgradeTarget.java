@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.upgrade;
 
+import dev.covey.model.StoredAt;
 import java.util.List;
 import java.util.Map;
 
@@ -12,5 +13,6 @@ import java.util.Map;
  */
 record UpgradeTarget(
         String version, Map<String, ReleaseRepository.Artifact> packages, List<String> nodes, int timeoutSeconds) {
+    @StoredAt("parameters/upgrade")
     record Parameters(UpgradeTarget target) {}
 }

@@ -17,12 +17,12 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.UnreadableRowException;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -100,6 +100,10 @@ final class WatchStream {
                 sendInitialState(start);
             }
             follow(changes);
+        } catch (UnreadableRowException e) {
+            // The client lists again, which leaves the row out.
+            start.faults().report(e);
+            resync();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -109,9 +113,10 @@ final class WatchStream {
         ViewContext views = new ViewContext(resources, live);
         long revision = resources.view().revision();
         for (Kind kind : options.kinds()) {
-            Iterator<? extends Resource<?, ?>> all = present(resources, kind);
+            Iterator<Record> all =
+                    present(resources, kind).flatMap(views::ifReadable).iterator();
             while (all.hasNext()) {
-                sse.send(name(kind, "put"), views.of(all.next()));
+                sse.send(name(kind, "put"), all.next());
             }
         }
         sse.send("synced", revision, Json.object().put("revision", revision));
@@ -119,13 +124,10 @@ final class WatchStream {
     }
 
     /** Returns the initial resources to send; only the newest for events and audit entries. */
-    private Iterator<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
+    private Stream<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
         boolean grows = kind == CoreKinds.EVENT || kind == CoreKinds.AUDIT;
         long skipped = grows ? Math.max(0, resources.view().ids(kind).size() - MAX_LINES) : 0;
-        return resources.stream(kind.type())
-                .skip(skipped)
-                .filter(options.scope())
-                .iterator();
+        return resources.stream(kind.type()).skip(skipped).filter(options.scope());
     }
 
     private void follow(RowChangeQueue changes) throws IOException, InterruptedException {
@@ -167,8 +169,7 @@ final class WatchStream {
     private boolean wasInScope(Kind kind, List<RowChange> changes) {
         return changes.stream()
                 .flatMap(change -> change.previous().stream())
-                .anyMatch(row ->
-                        options.scope().test(RowCodec.read(kind, row.value(), row.modRevision(), Optional.empty())));
+                .anyMatch(row -> options.scope().test(WatchedChange.decode(kind, row)));
     }
 
     /** Sends metrics once a second, and periodic keep-alives and bookmarks. */

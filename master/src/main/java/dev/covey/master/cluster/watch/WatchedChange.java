@@ -69,14 +69,14 @@ public record WatchedChange(RowChange change, Resources resources) {
 
     /** Returns the key of the resource whose specification or status the row holds. */
     Optional<Key> ownKey() {
-        String row = change.key();
-        return row.startsWith(Key.SPECS) || row.startsWith("s/")
-                ? KindCatalog.parseKey(row.substring(2))
-                : Optional.empty();
+        return KindCatalog.keyOfRow(change.key());
     }
 
     private Optional<Resource<ResourceSpec, ResourceStatus>> read(Kind kind, Optional<StoreRow> row) {
-        return row.filter(each -> each.key().startsWith(Key.specPrefix(kind)))
-                .map(each -> RowCodec.read(kind, each.value(), each.modRevision(), Optional.empty()));
+        return row.filter(each -> each.key().startsWith(Key.specPrefix(kind))).map(each -> decode(kind, each));
+    }
+
+    static Resource<ResourceSpec, ResourceStatus> decode(Kind kind, StoreRow row) {
+        return row.decodeWith(json -> RowCodec.read(kind, json, row.modRevision(), _ -> {}));
     }
 }

@@ -116,9 +116,12 @@ public record MemberPortPlanner(Resources resources) {
         Set<String> hosts = new TreeSet<>();
         for (String node : nodes) {
             resources
-                    .get(CoreKinds.NODE, node)
+                    .getIfReadable(CoreKinds.NODE, node)
                     .ifPresent(found -> hosts.addAll(found.spec().hosts()));
-            hosts.addAll(ObservedAddresses.of(resources.view(), node));
+            resources
+                    .faults()
+                    .isolate(() -> ObservedAddresses.of(resources.view(), node))
+                    .ifPresent(hosts::addAll);
         }
         return hosts;
     }

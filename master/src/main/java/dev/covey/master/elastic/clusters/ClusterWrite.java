@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.model.StoredAt;
 import java.util.List;
 import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param revision the revision that an update expects, if any
  * @param json the request's body, which may hold secret values
  */
+@StoredAt("sealed/deploy")
 record ClusterWrite(String cluster, String operation, boolean creates, OptionalLong revision, ObjectNode json) {
     /** Request fields that are handled separately from the cluster's settings. */
     private static final List<String> SEPARATE_FIELDS = List.of("name", "labels", "provider", "login");

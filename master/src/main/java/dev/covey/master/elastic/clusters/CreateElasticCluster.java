@@ -12,6 +12,7 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticSpec;
@@ -39,6 +40,7 @@ public record CreateElasticCluster(
      * @param cluster its id
      * @param requested whether a user has asked for this version to serve, so that a newer change is a failure
      */
+    @StoredAt("parameters/rollout")
     record Parameters(String cluster, int version, boolean requested) {}
 
     @Override

@@ -14,10 +14,12 @@ import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.model.vpn.VpnKinds;
 import java.io.IOException;
 import java.util.List;
@@ -43,6 +45,7 @@ public record DeployJob(ImagePullJob images, RolloutJob rollout, JobCommandRunne
             VpnKinds.ROUTE);
 
     /** The parameters until the cluster is written. The {@link ClusterWrite} is sealed for the operation's row. */
+    @StoredAt("parameters/deploy")
     record Parameters(String cluster, ImagePull pull, SealedSecret sealed) {}
 
     @Override
@@ -67,7 +70,8 @@ public record DeployJob(ImagePullJob images, RolloutJob rollout, JobCommandRunne
             Parameters asked = context.parameters(Parameters.class);
             String image = images.pull(context, asked.pull());
             String text = seals.open(new Key(CoreKinds.OPERATION, context.operation()).specRow(), asked.sealed());
-            ClusterWrite write = Json.read(Json.utf8(text), ClusterWrite.class).withImage(image);
+            ClusterWrite write =
+                    StoredJson.read(Json.utf8(text), ClusterWrite.class).withImage(image);
             context.step();
             steps.run(
                     context,

@@ -2,6 +2,7 @@ package dev.covey.master.elastic.control;
 
 import dev.covey.model.Copyable;
 import dev.covey.model.Setting;
+import dev.covey.model.StoredAt;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  * @param healthy whether all instances have had this version and been healthy
  */
 @Copyable
+@StoredAt(ClusterVersion.PREFIX)
 public record ClusterVersion(
         int number,
         Instant createdAt,

@@ -138,6 +138,11 @@ public final class ElasticController implements Controller {
                     .map(instance -> serve(instance, all, resources, context))
                     .orElseGet(() -> deleteOwned(key, all, context));
         }
+        if (all.members().isEmpty()
+                && ElasticSpec.of(cluster.get().spec()).orElseThrow().stateful()) {
+            // Its member may be unreadable, and a second one must not start on the same data.
+            var _ = resources.complete().list(GuestKinds.INSTANCE);
+        }
         TransactionBuilder builder = context.newTransaction();
         new BastionPlanner(cluster.get(), all, resources, context).reconcile(builder);
         return new ElasticReconciler(cluster.get(), all, resources, context, loads, history, builder).plan(MAX_AT_ONCE);

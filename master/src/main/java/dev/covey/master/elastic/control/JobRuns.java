@@ -19,7 +19,6 @@ import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
@@ -111,7 +110,7 @@ public record JobRuns(Resource<ClusterSpec, ClusterStatus> cluster, Resources re
     private void save(JobRun run, TransactionBuilder builder) {
         String row = run.row(cluster.id());
         builder.expect(row, resources.view().get(row).map(StoreRow::modRevision).orElse(0L))
-                .put(row, Json.bytes(run));
+                .put(row, run);
     }
 
     private int lastNumber() {

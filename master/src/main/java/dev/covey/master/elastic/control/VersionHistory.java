@@ -4,7 +4,6 @@ import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.WorkerInstanceSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -63,7 +62,7 @@ public record VersionHistory(StoreView view, String cluster) {
         if (!stored.equals(Optional.of(next))) {
             String row = row(next.number());
             builder.expect(row, view.get(row).map(StoreRow::modRevision).orElse(0L))
-                    .put(row, Json.bytes(next));
+                    .put(row, next);
             list().stream()
                     .filter(other -> other.healthy() == healthy && other.number() != next.number())
                     .skip((healthy ? KEPT_HEALTHY : KEPT_OTHERS) - 1)
@@ -122,6 +121,6 @@ public record VersionHistory(StoreView view, String cluster) {
     }
 
     private static ClusterVersion read(StoreRow row) {
-        return Json.read(row.value(), ClusterVersion.class);
+        return row.decode(ClusterVersion.class);
     }
 }

@@ -4,6 +4,7 @@ import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.elastic.DomainSpec;
 import dev.covey.pki.identity.RenewalSchedule;
 import dev.covey.pki.x509.PemCodec;
@@ -20,6 +21,7 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
     public static final String DOMAIN = "domain";
 
     /** The domain's id. */
+    @StoredAt("parameters/domain-certificate")
     public record Parameters(String domain) {}
 
     /** Retry delay. It can be short because the self-check stops most failing attempts. */

@@ -5,6 +5,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.StoredAt;
 import dev.covey.model.Type;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.ClaimedItem;
@@ -34,12 +35,15 @@ public record InstanceCopyJob(
     private static final String CREATE = "Create the instance";
 
     /** What the parameters of every copy include: the new instance, and whether it is a virtual machine, if known. */
+    @StoredAt("parameters/instance-copy")
     record Parameters(CopyInstanceRequest target, Optional<Boolean> machine) {}
 
     /** A clone also names the id of its source. */
+    @StoredAt("parameters/instance-clone")
     record CloneParameters(CopyInstanceRequest target, boolean machine, String instance) {}
 
     /** An import also names the size of the archive. */
+    @StoredAt("parameters/instance-import")
     record ImportParameters(CopyInstanceRequest target, long bytes) {}
 
     /** Finds where an operation's archive comes from. */

@@ -8,6 +8,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.Type;
 import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.guests.ContainerPrivileges;
@@ -39,6 +40,7 @@ import java.util.stream.Collectors;
  * @param options with the instance's size and without its volumes
  */
 @Copyable
+@StoredAt("file/archive-manifest")
 public record InstanceManifest(
         int format,
         Map<String, String> labels,

@@ -14,6 +14,7 @@ import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -44,9 +45,11 @@ public final class RepositoryJob implements OperationJob {
      * @param instances ids of the instances to save; if there are none, the schedule chooses them
      * @param backup id of the backup to delete
      */
+    @StoredAt("parameters/repository")
     record Parameters(String repository, List<String> instances, Optional<String> backup, boolean scheduled) {}
 
     /** The parameters of a restore, which is an {@link InstanceCopyJob}. */
+    @StoredAt("parameters/instance-restore")
     record RestoreParameters(CopyInstanceRequest target, boolean machine, String repository, String backup) {}
 
     enum Action {

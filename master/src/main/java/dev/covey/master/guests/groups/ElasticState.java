@@ -1,9 +1,9 @@
 package dev.covey.master.guests.groups;
 
 import dev.covey.model.Copyable;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.guests.InstanceSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param nextRun when a job's schedule is next due
  */
 @Copyable
+@StoredAt(ElasticState.PREFIX)
 public record ElasticState(
         int size,
         List<Decision> decisions,
@@ -152,7 +153,7 @@ public record ElasticState(
     }
 
     private static ElasticState read(StoreRow row) {
-        return Json.read(row.value(), ElasticState.class);
+        return row.decode(ElasticState.class);
     }
 
     /** Returns whether an instance is healthy and not draining. */
@@ -166,7 +167,7 @@ public record ElasticState(
 
     /** The change that writes it. */
     public RowMutation.Put put(String cluster) {
-        return new RowMutation.Put(row(cluster), Json.bytes(this));
+        return new RowMutation.Put(row(cluster), this);
     }
 
     /** Returns the state with a scaling decision applied, if it changes the size. */

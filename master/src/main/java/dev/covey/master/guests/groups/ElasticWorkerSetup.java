@@ -1,6 +1,7 @@
 package dev.covey.master.guests.groups;
 
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
@@ -21,6 +22,7 @@ public final class ElasticWorkerSetup {
     public static final String LEAVES = "elastic-worker-leaves";
 
     /** The parameters of both operations: the instance's id. */
+    @StoredAt("parameters/elastic-worker")
     public record Parameters(String instance) {}
 
     /** The inbound port on cloud servers, each of which has its own address. */

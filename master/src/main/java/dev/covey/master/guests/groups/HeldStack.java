@@ -1,6 +1,6 @@
 package dev.covey.master.guests.groups;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param name the stack's name
  * @param epoch the epoch of the last write
  */
+@StoredAt(HeldStack.PREFIX)
 public record HeldStack(String cloud, String name, String epoch) {
 
     /** The prefix of all these rows. */
@@ -36,11 +37,11 @@ public record HeldStack(String cloud, String name, String epoch) {
     }
 
     private static HeldStack read(StoreRow row) {
-        return Json.read(row.value(), HeldStack.class);
+        return row.decode(HeldStack.class);
     }
 
     /** The change that writes it. */
     public RowMutation.Put put(String cluster) {
-        return new RowMutation.Put(row(cluster), Json.bytes(this));
+        return new RowMutation.Put(row(cluster), this);
     }
 }

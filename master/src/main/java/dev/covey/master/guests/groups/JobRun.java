@@ -1,7 +1,7 @@
 package dev.covey.master.guests.groups;
 
 import dev.covey.model.Copyable;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Comparator;
@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param exitCode Absent unless the command has exited.
  */
 @Copyable
+@StoredAt(JobRun.PREFIX)
 public record JobRun(
         int version,
         RunState state,
@@ -67,7 +68,7 @@ public record JobRun(
 
     private static Stream<JobRun> newestFirst(StoreView view, String prefix) {
         return view.list(prefix).stream()
-                .map(row -> Json.read(row.value(), JobRun.class))
+                .map(row -> row.decode(JobRun.class))
                 .sorted(Comparator.comparing(JobRun::startedAt).reversed());
     }
 

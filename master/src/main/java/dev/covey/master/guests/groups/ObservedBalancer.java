@@ -1,7 +1,7 @@
 package dev.covey.master.guests.groups;
 
 import dev.covey.model.ReportedState;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param ports the ports that it has bound
  * @param floating absent if it has no floating address
  */
+@StoredAt(ObservedBalancer.PREFIX)
 public record ObservedBalancer(
         String node,
         ReportedState state,
@@ -70,7 +71,7 @@ public record ObservedBalancer(
     }
 
     private static ObservedBalancer read(StoreRow row) {
-        return Json.read(row.value(), ObservedBalancer.class);
+        return row.decode(ObservedBalancer.class);
     }
 
     /** Whether it serves and has an instance to send requests to. */
@@ -80,6 +81,6 @@ public record ObservedBalancer(
 
     /** The change that writes it. */
     public RowMutation put(String balancer) {
-        return new RowMutation.Put(row(balancer), Json.bytes(this));
+        return new RowMutation.Put(row(balancer), this);
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.master.guests.groups;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param bastion the bastion's public address; empty for none
  * @param servers the stack's servers, by instance id
  */
+@StoredAt(ObservedStack.PREFIX)
 public record ObservedStack(
         String stack,
         ObservedStack.State state,
@@ -83,11 +84,11 @@ public record ObservedStack(
     }
 
     private static ObservedStack read(StoreRow row) {
-        return Json.read(row.value(), ObservedStack.class);
+        return row.decode(ObservedStack.class);
     }
 
     /** The change that writes it. */
     public RowMutation.Put put(String cluster) {
-        return new RowMutation.Put(row(cluster), Json.bytes(this));
+        return new RowMutation.Put(row(cluster), this);
     }
 }

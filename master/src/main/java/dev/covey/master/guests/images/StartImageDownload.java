@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.access.TokenScope;
@@ -28,6 +29,7 @@ public record StartImageDownload(
     static final String TYPE = "image-download";
 
     /** The role is that of the caller, and decides which addresses the download may reach. */
+    @StoredAt("parameters/image-download")
     record Parameters(String image, String url, boolean hasQuery, String checksum, AccessRole role) {}
 
     public StartImageDownload {

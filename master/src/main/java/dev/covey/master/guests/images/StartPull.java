@@ -5,6 +5,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Kind;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 
 /**
@@ -21,6 +22,7 @@ public record StartPull(String id, String image, String reference, String login,
     /** The type of operation. */
     public static final String TYPE = "image-pull";
 
+    @StoredAt("parameters/image-pull")
     record Parameters(ImagePull pull) {}
 
     @Override

@@ -10,7 +10,6 @@ import dev.covey.model.elastic.LifecyclePolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -87,7 +86,7 @@ public final class FailureHistoryController implements Controller {
             String row = InstanceFailure.PREFIX + id;
             builder.expect(row, view.get(row).map(StoreRow::modRevision).orElse(0L));
             Optional.ofNullable(after.get(id))
-                    .ifPresentOrElse(failure -> builder.put(row, Json.bytes(failure)), () -> builder.delete(row));
+                    .ifPresentOrElse(failure -> builder.put(row, failure), () -> builder.delete(row));
         }
         return ReconcilePlan.of(builder, changed.size() + " failures changed")
                 .withRequeueAfter(changed.size() == MAX_CHANGES ? Duration.ofMillis(50) : RECHECK_INTERVAL);

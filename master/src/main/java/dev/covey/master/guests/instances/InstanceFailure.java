@@ -1,6 +1,6 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Comparator;
@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param node id of the worker on which it failed
  * @param at when it was last recorded as failing
  */
+@StoredAt(InstanceFailure.PREFIX)
 public record InstanceFailure(
         String id, String name, String imageName, String node, String nodeName, String reason, Instant at) {
     /** The prefix of all these rows. */
@@ -23,7 +24,7 @@ public record InstanceFailure(
     /** Returns all recorded failures, newest first. */
     public static List<InstanceFailure> list(StoreView view) {
         return view.list(PREFIX).stream()
-                .map(row -> Json.read(row.value(), InstanceFailure.class))
+                .map(row -> row.decode(InstanceFailure.class))
                 .sorted(Comparator.comparing(InstanceFailure::at).reversed())
                 .toList();
     }

@@ -14,7 +14,6 @@ import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 
@@ -64,7 +63,7 @@ public record RecoverInstance(String instance, RecoverInstanceRequest request) i
         TransactionBuilder builder = context.newTransaction();
         InstanceMigration.requireNone(resources, found, builder);
         var choice = new OwnDiskSearch.DiskChoice(node.id(), resources.view().incarnation());
-        builder.put(OwnDiskSearch.CHOICE_PREFIX + found.id(), Json.bytes(choice));
+        builder.put(OwnDiskSearch.CHOICE_PREFIX + found.id(), choice);
         return CommandPlan.of(builder, found.key(), "name %s, from %s".formatted(found.name(), node.name()));
     }
 }

@@ -9,6 +9,7 @@ import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
@@ -35,6 +36,7 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
     static final String TYPE = "instance-migrate";
 
     /** The ids of the instance and of the target, and the limits. A drain names only the instance. */
+    @StoredAt("parameters/migration")
     record Parameters(
             String instance,
             Optional<String> node,

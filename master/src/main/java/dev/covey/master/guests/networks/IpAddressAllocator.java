@@ -30,7 +30,7 @@ public final class IpAddressAllocator {
         var found = resources.require(GuestKinds.NETWORK, network);
         IpAddressAllocator allocator =
                 new IpAddressAllocator(found.name(), found.spec().subnet());
-        resources.list(GuestKinds.INSTANCE).stream()
+        resources.complete().list(GuestKinds.INSTANCE).stream()
                 .map(Resource::spec)
                 .filter(i -> !i.runsInCloud() && i.setting().network().equals(network))
                 .forEach(i -> allocator.taken.add(i.setting().address()));

@@ -3,9 +3,9 @@ package dev.covey.master.guests.placement;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.InstanceStatus;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  * @param at when it reached its phase
  * @param why the reason for an abort, if the operation does not know it
  */
+@StoredAt(InstanceMigration.PREFIX)
 public record InstanceMigration(
         long number,
         String operation,
@@ -64,7 +65,7 @@ public record InstanceMigration(
 
     /** Returns the latest migration of an instance. */
     public static Optional<InstanceMigration> of(StoreView view, String instance) {
-        return view.get(PREFIX + instance).map(row -> Json.read(row.value(), InstanceMigration.class));
+        return view.get(PREFIX + instance).map(row -> row.decode(InstanceMigration.class));
     }
 
     /** Returns the migration that an instance is in now. */
@@ -110,7 +111,7 @@ public record InstanceMigration(
     /** Stores this record, unless the stored one changes first. */
     public void write(StoreView view, String instance, TransactionBuilder builder) {
         expectUnchanged(view, instance, builder);
-        builder.put(PREFIX + instance, Json.bytes(this));
+        builder.put(PREFIX + instance, this);
     }
 
     /** Returns whether both workers hold the instance. */

@@ -135,7 +135,7 @@ public final class NewestCopy {
                                 || reports.get(node).stream()
                                         .anyMatch(copy -> copy.role() == CopyRole.REPLICA
                                                 && copy.moves() <= newest.get().moves()));
-        Stream<String> others = resources.list(CoreKinds.NODE).stream()
+        Stream<String> others = resources.complete().list(CoreKinds.NODE).stream()
                 .filter(node -> !contained && node.spec().serves(NodePurpose.INSTANCES))
                 .map(Resource::id);
         return Stream.concat(successors.stream(), others);

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.placement;
 
+import dev.covey.model.StoredAt;
 import dev.covey.model.guests.storage.VolumeStatus;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -18,6 +18,7 @@ import java.util.TreeMap;
  *
  * @param incarnation of the cluster that received the report
  */
+@StoredAt(ObservedCopies.PREFIX)
 public record ObservedCopies(long incarnation, List<ObservedCopy> copies) {
 
     /** The prefix of all these rows. */
@@ -66,7 +67,7 @@ public record ObservedCopies(long incarnation, List<ObservedCopy> copies) {
     static Map<String, List<ObservedCopy>> of(StoreView view, String volume) {
         Map<String, List<ObservedCopy>> all = new TreeMap<>();
         for (StoreRow row : view.list(PREFIX)) {
-            ObservedCopies report = Json.read(row.value(), ObservedCopies.class);
+            ObservedCopies report = row.decode(ObservedCopies.class);
             if (report.incarnation() == view.incarnation()) {
                 all.put(
                         row.id(),
@@ -80,6 +81,6 @@ public record ObservedCopies(long incarnation, List<ObservedCopy> copies) {
 
     /** Returns the change that writes it. */
     public RowMutation put(String node) {
-        return new RowMutation.Put(PREFIX + node, Json.bytes(this));
+        return new RowMutation.Put(PREFIX + node, this);
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.placement;
 
 import dev.covey.model.ReportedState;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param open whether an instance has it open
  * @param dataFrom of a replica: when its data was current
  */
+@StoredAt(ObservedVolume.PREFIX)
 public record ObservedVolume(
         String node,
         String copy,
@@ -31,7 +32,7 @@ public record ObservedVolume(
     /** Returns the report in a row, if it is about this copy on this worker. */
     static Optional<ObservedVolume> of(StoreView view, String row, String node, String copy) {
         return view.get(row)
-                .map(found -> Json.read(found.value(), ObservedVolume.class))
+                .map(found -> found.decode(ObservedVolume.class))
                 .filter(report -> report.node.equals(node) && report.copy.equals(copy));
     }
 }

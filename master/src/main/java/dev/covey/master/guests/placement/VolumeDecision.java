@@ -1,6 +1,6 @@
 package dev.covey.master.guests.placement;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param node id of the worker whose copy a restored cluster is to use; empty to accept the loss of a failover
  * @param incarnation of the cluster in which it was made
  */
+@StoredAt(VolumeDecision.PREFIX)
 public record VolumeDecision(String node, long incarnation) {
 
     /** The prefix of all these rows. */
@@ -21,7 +22,7 @@ public record VolumeDecision(String node, long incarnation) {
     /** Returns the decision on a volume, unless it came with a backup. */
     static Optional<VolumeDecision> of(StoreView view, String volume) {
         return view.get(PREFIX + volume)
-                .map(row -> Json.read(row.value(), VolumeDecision.class))
+                .map(row -> row.decode(VolumeDecision.class))
                 .filter(decision -> decision.incarnation() == view.incarnation());
     }
 
@@ -29,6 +30,6 @@ public record VolumeDecision(String node, long incarnation) {
     public void write(StoreView view, PlacedVolume volume, TransactionBuilder builder) {
         String status = volume.resource().key().statusRow();
         builder.expect(status, view.get(status).map(StoreRow::modRevision).orElse(0L));
-        builder.put(PREFIX + volume.id(), Json.bytes(this));
+        builder.put(PREFIX + volume.id(), this);
     }
 }

@@ -15,6 +15,7 @@ import dev.covey.model.PluralForms;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -39,6 +40,7 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
     private static final String CHECK = "Check the pool on the workers";
 
     /** The pool's id, and the spec that it is to have. */
+    @StoredAt("parameters/pool")
     record Parameters(String pool, PoolSpec spec) {}
 
     /** Returns the command that starts the job. Without nodes in {@code wanted}, it tries all. */

@@ -5,6 +5,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ShellWords;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.VolumeSpec;
@@ -19,6 +20,7 @@ public enum VolumeAction {
     REPLICATE("volume-replicate", "Update the replica");
 
     /** The volume's id, and the snapshot's name. */
+    @StoredAt("parameters/volume")
     record Parameters(String volume, String snapshot) {}
 
     private final String type;

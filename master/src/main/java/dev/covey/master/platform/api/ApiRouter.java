@@ -18,6 +18,7 @@ import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.access.TokenScope;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.store.UnreadableRowException;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -80,6 +81,9 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
             return enter(request);
         } catch (ProblemException e) {
             return refusal(request, e.problem());
+        } catch (UnreadableRowException e) {
+            reader.local().faults().report(e);
+            return request.isAuthenticated() ? refusal(request, e.problem()) : ProblemResponses.internal();
         } catch (RuntimeException | StackOverflowError e) {
             LOG.error("{} {} failed", request.method(), safe(request.target().path()), e);
             return ProblemResponses.internal();

@@ -153,14 +153,18 @@ public final class CommandExecutor {
 
     private ApiResponse respond(int status, ApiCall call, CommandResult commandResult, String secretName) {
         var resources = reader.local();
-        Optional<? extends Resource<?, ?>> resource = commandResult.subject().flatMap(key -> resources.get(key));
-        if (resource.isEmpty()) {
-            // The resource was deleted since, or its history was compacted: report only the
-            // revision.
+        Optional<? extends Resource<?, ?>> resource = commandResult
+                .subject()
+                .flatMap(key -> resources.getIfReadable(key.kind().type(), key.id()));
+        Optional<Record> shown = resource.stream()
+                .flatMap(new ViewContext(resources, live)::ifReadable)
+                .findFirst();
+        if (shown.isEmpty()) {
+            // The resource was deleted since, or cannot be shown. The write has succeeded all the same.
             return withWriteHeaders(
                     ApiResponse.json(Json.object().put("revision", commandResult.revision())), call, commandResult);
         }
-        Record view = new ViewContext(resources, live).of(resource.get());
+        Record view = shown.get();
         Object shape = commandResult
                 .secret()
                 .<Object>map(secret -> Json.tree(view).put(secretName, secret))

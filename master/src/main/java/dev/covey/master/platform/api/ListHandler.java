@@ -55,7 +55,8 @@ public final class ListHandler {
                 page -> new ResourceList<>(
                         page.items(),
                         page.next(),
-                        page.views().resources().view().revision()));
+                        page.views().resources().view().revision(),
+                        Optional.of(true).filter(_ -> page.views().hasOmitted())));
     }
 
     /** The views on one page of a list, and the token of the next page. */
@@ -70,7 +71,7 @@ public final class ListHandler {
         List<Record> items = page.resources().stream()
                 .sorted(Comparator.comparing(each -> !(each.spec() instanceof OwnClusterSpec)
                         || ListPage.SORT.of(call).isPresent()))
-                .map(views::of)
+                .flatMap(views::ifReadable)
                 .toList();
         return result.mark(ApiResponse.json(
                 answer.apply(new Page(items, ListPage.CONTINUE.of(call).isEmpty(), page.next(), views))));

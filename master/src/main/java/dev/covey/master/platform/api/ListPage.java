@@ -9,7 +9,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
-import dev.covey.runtime.resource.Resources;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
@@ -61,12 +60,11 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         Optional<String> after = CONTINUE.of(call).map(token -> decode(list, token));
         Optional<ListFilter> filter = ListFilter.PARAMETER.of(call).map(ListFilter::parse);
         Optional<String> from = after.filter(_ -> sort.isEmpty());
-        Stream<Entry> all = (kind.named()
-                        ? byName(views.resources(), kind, search(call), from)
-                        : newestFirst(views.resources(), kind, from))
+        Stream<Entry> all = (kind.named() ? byName(views, kind, search(call), from) : newestFirst(views, kind, from))
                 .filter(entry -> scope.test(entry.resource()))
-                .filter(entry ->
-                        filter.isEmpty() || filter.get().matches(views.of(entry.resource()), views.resources()));
+                .filter(entry -> filter.isEmpty()
+                        || views.ifReadable(entry.resource())
+                                .anyMatch(view -> filter.get().matches(view, views.resources())));
         List<Entry> found = (sort.isPresent() ? sorted(all, views, sort.get(), after, limit + 1) : all)
                 .limit(limit + 1L)
                 .toList();
@@ -101,29 +99,36 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         return text;
     }
 
-    private static Stream<Entry> byName(Resources resources, Kind kind, String search, Optional<String> after) {
+    private static Stream<Entry> byName(ViewContext views, Kind kind, String search, Optional<String> after) {
         String prefix = Key.nameRow(kind, "");
         Bytes from = Bytes.of(after.map(name -> prefix + name + "\0").orElse(prefix));
-        return resources.view().keys().list(new KeyRange(from, Bytes.of(prefix).afterPrefix())).stream()
+        return views
+                .resources()
+                .view()
+                .keys()
+                .list(new KeyRange(from, Bytes.of(prefix).afterPrefix()))
+                .stream()
                 .flatMap(row -> {
                     String name = row.key().utf8().substring(prefix.length());
                     return name.toLowerCase(Locale.ROOT).contains(search)
-                            ? entry(resources, new Key(kind, row.value().utf8()), name)
+                            ? entry(views, new Key(kind, row.value().utf8()), name)
                             : Stream.empty();
                 });
     }
 
-    private static Stream<Entry> newestFirst(Resources resources, Kind kind, Optional<String> before) {
+    private static Stream<Entry> newestFirst(ViewContext views, Kind kind, Optional<String> before) {
         String prefix = Key.specPrefix(kind);
         Bytes end = before.map(id -> Bytes.of(prefix + id))
                 .orElseGet(() -> Bytes.of(prefix).afterPrefix());
-        return resources.view().keys().list(new KeyRange(Bytes.of(prefix), end)).reversed().stream()
+        return views.resources().view().keys().list(new KeyRange(Bytes.of(prefix), end)).reversed().stream()
                 .map(row -> row.key().utf8().substring(prefix.length()))
-                .flatMap(id -> entry(resources, new Key(kind, id), id));
+                .flatMap(id -> entry(views, new Key(kind, id), id));
     }
 
-    private static Stream<Entry> entry(Resources resources, Key key, String position) {
-        return resources.get(key).stream().map(resource -> new Entry(resource, position));
+    private static Stream<Entry> entry(ViewContext views, Key key, String position) {
+        return views.orOmit(() -> views.resources().get(key))
+                .flatMap(Optional::stream)
+                .map(resource -> new Entry(resource, position));
     }
 
     private static Stream<Entry> sorted(
@@ -133,15 +138,16 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         Optional<SortKey> from = after.map(token -> Json.readTree(Json.utf8(token)))
                 .map(token -> new SortKey(token.path("value"), token.path("id").asString("")));
         NavigableMap<SortKey, Resource<?, ?>> sorted = new TreeMap<>(order);
-        all.map(Entry::resource).forEach(resource -> {
-            SortKey key = new SortKey(field.first(views.of(resource)), resource.id());
-            if (from.isEmpty() || order.compare(key, from.get()) > 0) {
-                sorted.put(key, resource);
-            }
-            if (sorted.size() > count) {
-                sorted.pollLastEntry();
-            }
-        });
+        all.map(Entry::resource)
+                .forEach(resource -> views.ifReadable(resource).forEach(view -> {
+                    SortKey key = new SortKey(field.first(view), resource.id());
+                    if (from.isEmpty() || order.compare(key, from.get()) > 0) {
+                        sorted.put(key, resource);
+                    }
+                    if (sorted.size() > count) {
+                        sorted.pollLastEntry();
+                    }
+                }));
         return sorted.entrySet().stream().map(each -> new Entry(each.getValue(), Json.text(each.getKey())));
     }
 

@@ -1,11 +1,15 @@
 package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.UnreadableRowException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The store revision and live state from which one response builds its views. For one thread. */
@@ -16,6 +20,7 @@ public final class ViewContext {
     private final Supplier<QuorumState> quorumSource;
     private @Nullable QuorumState quorum;
     private @Nullable Set<Long> onlineUsers;
+    private boolean omitted;
 
     /** Creates a context for a revision that a quorum has confirmed. */
     public ViewContext(Resources resources, LiveState live) {
@@ -41,7 +46,13 @@ public final class ViewContext {
 
     /** Returns the name of a resource; empty if the id is empty or unknown. */
     public String name(Type<?, ?> type, String id) {
-        return id.isEmpty() ? "" : resources.get(type, id).map(Resource::name).orElse("");
+        try {
+            return id.isEmpty()
+                    ? ""
+                    : resources.get(type, id).map(Resource::name).orElse("");
+        } catch (UnreadableRowException e) {
+            return resources.indexedName(new Key(type.kind(), id)).orElse("");
+        }
     }
 
     public Resources resources() {
@@ -73,5 +84,22 @@ public final class ViewContext {
             onlineUsers = metrics().online();
         }
         return onlineUsers;
+    }
+
+    /** Returns the view of a resource for a list, which leaves it out if it needs an unreadable row. */
+    public Stream<Record> ifReadable(Resource<?, ?> resource) {
+        return orOmit(() -> of(resource));
+    }
+
+    /** Returns an item of a list, or omits it if it needs an unreadable row. */
+    <T> Stream<T> orOmit(Supplier<T> item) {
+        Optional<T> result = resources.faults().isolate(item);
+        omitted |= result.isEmpty();
+        return result.stream();
+    }
+
+    /** Returns whether a list has omitted an item. */
+    public boolean hasOmitted() {
+        return omitted;
     }
 }

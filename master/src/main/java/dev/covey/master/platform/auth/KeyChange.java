@@ -1,12 +1,11 @@
 package dev.covey.master.platform.auth;
 
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.store.RowMutation;
-import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
@@ -16,6 +15,7 @@ import java.util.Optional;
  *
  * @param next SHA-256 of the new public key, hex; empty until the node has generated it
  */
+@StoredAt(KeyChange.PREFIX)
 public record KeyChange(String next) {
 
     /** The prefix of all these rows. */
@@ -28,7 +28,7 @@ public record KeyChange(String next) {
 
     /** Returns a node's pending rotation, if any. */
     public static Optional<KeyChange> of(StoreView view, String node) {
-        return view.get(row(node)).map(StoreRow::value).map(v -> Json.read(v, KeyChange.class));
+        return view.get(row(node)).map(row -> row.decode(KeyChange.class));
     }
 
     /** Returns whether a key is the node's pinned or pending key. */
@@ -45,6 +45,6 @@ public record KeyChange(String next) {
 
     /** The change that writes it. */
     public RowMutation.Put put(String node) {
-        return new RowMutation.Put(row(node), Json.bytes(this));
+        return new RowMutation.Put(row(node), this);
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.capacity;
 
 import dev.covey.model.Problem;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param node the name of that master or witness
  * @param heapBytes the most heap that its JVM uses
  */
+@StoredAt(StoreCapacity.ROW)
 public record StoreCapacity(String node, long heapBytes) {
 
     /** The key of the row. It is absent until a master has reported its heap. */
@@ -37,12 +38,12 @@ public record StoreCapacity(String node, long heapBytes) {
 
     /** Reads the row. */
     public static Optional<StoreCapacity> of(StoreView view) {
-        return view.get(ROW).map(row -> Json.read(row.value(), StoreCapacity.class));
+        return view.get(ROW).map(row -> row.decode(StoreCapacity.class));
     }
 
     /** Returns the mutation that stores this capacity. */
     public RowMutation.Put row() {
-        return new RowMutation.Put(ROW, Json.bytes(this));
+        return new RowMutation.Put(ROW, this);
     }
 
     /** Returns the size at which ordinary growth is refused. */

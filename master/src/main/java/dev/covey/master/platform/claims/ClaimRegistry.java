@@ -9,8 +9,8 @@ import dev.covey.model.claims.Claimant;
 import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePurpose;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,8 +49,10 @@ public final class ClaimRegistry {
      */
     public static ClaimRegistry of(Resources resources) {
         Stream<Claim> reported = resources.view().list(HostUsage.PREFIX).stream()
-                .flatMap(row -> resources.get(CoreKinds.NODE, row.id()).stream()
-                        .flatMap(node -> Json.read(row.value(), HostUsage.class).claims(node, resources)));
+                .flatMap(row -> resources
+                        .faults()
+                        .isolate(() -> reported(row, resources))
+                        .orElseGet(Stream::empty));
         return new ClaimRegistry(resources, Stream.concat(claims(resources, CLAIMANTS), reported));
     }
 
@@ -125,5 +127,12 @@ public final class ClaimRegistry {
         return resources.list(CoreKinds.NODE).stream()
                 .filter(node -> node.spec().serves(purpose))
                 .map(Resource::id);
+    }
+
+    private static Stream<Claim> reported(StoreRow row, Resources resources) {
+        return resources
+                .get(CoreKinds.NODE, row.id())
+                .map(node -> row.decode(HostUsage.class).claims(node, resources))
+                .orElseGet(Stream::empty);
     }
 }

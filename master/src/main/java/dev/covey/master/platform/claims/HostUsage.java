@@ -2,10 +2,10 @@ package dev.covey.master.platform.claims;
 
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.json.Json;
 import dev.covey.model.net.CidrBlock;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param unreleased maps a port to the id of an instance that no longer publishes the port, but keeps it until a
  *     restart
  */
+@StoredAt(HostUsage.PREFIX)
 public record HostUsage(
         List<Listener> listeners, List<String> networks, List<String> addresses, Map<Integer, String> unreleased) {
 
@@ -72,7 +73,7 @@ public record HostUsage(
 
     /** Returns the change that writes the row of a node. */
     public RowMutation put(String node) {
-        return new RowMutation.Put(PREFIX + node, Json.bytes(this));
+        return new RowMutation.Put(PREFIX + node, this);
     }
 
     Stream<Claim> claims(Resource<?, ?> node, Resources resources) {

@@ -33,6 +33,11 @@ public interface Command {
                 .contains(kind());
     }
 
+    /** Returns true if it changes an unreadable row. The guards cannot judge that, so the command checks everything. */
+    default boolean isRepair() {
+        return false;
+    }
+
     /** Returns the audit action, such as {@code user.create}. */
     default String action() {
         return kind().word() + "." + verb();

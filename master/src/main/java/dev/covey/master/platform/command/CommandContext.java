@@ -2,6 +2,7 @@ package dev.covey.master.platform.command;
 
 import dev.covey.master.platform.capacity.CapacityGuard;
 import dev.covey.master.platform.claims.ClaimGuard;
+import dev.covey.master.platform.version.FeatureGuard;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
@@ -9,6 +10,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.AuditSpec;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.PlanningScope;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -38,15 +40,23 @@ public record CommandContext(
     }
 
     /**
-     * Plans a command. Refuses it if it exceeds its token's scope, takes a name, a port or an address that is in use,
-     * does not fit into the store, or destroys data without a confirmation.
+     * Plans a command. Refuses it if it needs a higher feature level, exceeds its token's scope, takes a name, a port
+     * or an address that is in use, does not fit into the store, or destroys data without a confirmation.
      */
     public CommandPlan plan(Command command) {
-        CommandPlan plan = planPart(command);
+        if (command.isRepair()) {
+            return command.plan(this);
+        }
+        PlanningScope scope = new PlanningScope(resources);
+        CommandPlan plan = scope.plan(
+                scoped -> with(scoped).planPart(command), made -> made.builder().changes());
+        FeatureGuard.check(resources.view(), plan.builder().changes());
         ScopeGuard.check(actor, command, resources.view(), plan.builder().changes());
         ClaimGuard.check(resources, plan.builder(), actor.permission());
         // Some deletions first mark what they delete.
-        if (!command.verb().equals("delete")) {
+        if (command.verb().equals("delete")) {
+            scope.checkDeletion(command.kind());
+        } else {
             CapacityGuard.check(resources.view(), plan.builder().changes(), command.isEssential());
         }
         dataLoss.check(resources, plan.builder().changes());

@@ -29,7 +29,8 @@ public record CommandPreview(
         List<RowMutation> changes = plan.builder().changes();
         // The shared cache must not learn rows of a revision that never exists.
         Resources after = new Resources(
-                new KeySpaceView(view.keys().apply(PreparedTransaction.writes(changes))), new ResourceCache());
+                new KeySpaceView(view.keys().apply(PreparedTransaction.writes(view.keys(), changes))),
+                new ResourceCache());
         List<String> effects = new ArrayList<>();
         if (!changes.isEmpty()) {
             effects.add(command.action() + (plan.detail().isEmpty() ? "" : ": " + plan.detail()));

@@ -5,12 +5,10 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.task.ExponentialBackoff;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,11 +76,10 @@ public final class ReportBatchWriter {
     }
 
     private static boolean isSo(StoreView view, RowMutation mutation) {
-        Optional<StoreRow> row = view.get(mutation.key());
+
         return switch (mutation) {
-            case RowMutation.Put put ->
-                row.filter(r -> Arrays.equals(r.value(), put.value())).isPresent();
-            case RowMutation.Delete _ -> row.isEmpty();
+            case RowMutation.Put put -> !put.changes(view);
+            case RowMutation.Delete _ -> view.get(mutation.key()).isEmpty();
         };
     }
 

@@ -2,6 +2,8 @@ package dev.covey.master.platform.kinds;
 
 import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +17,10 @@ import java.util.stream.Stream;
 record CsvPage(String csv, @OmittedIfEmpty Optional<String> next) {
 
     static CsvPage of(SettingsTable table, ListHandler.Page page) {
+        if (page.views().hasOmitted()) {
+            throw new ProblemException(new Problem.Conflict(
+                    "unreadable_row", "The file would lack an item whose row is unreadable. See 'covey repair list'."));
+        }
         Stream<List<String>> header = page.first() ? Stream.of(table.columns()) : Stream.empty();
         return new CsvPage(
                 CsvText.write(Stream.concat(header, page.items().stream().map(view -> table.row(view, page.views())))),

@@ -2,6 +2,7 @@ package dev.covey.master.platform.operations;
 
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public final class OperationParameters {
                 tree.set(component.getName(), Json.readTree(Json.utf8(text)));
             }
         }
-        return Json.read(tree, type);
+        return StoredJson.read(Json.bytes(tree), type);
     }
 
     private static String text(JsonNode value) {

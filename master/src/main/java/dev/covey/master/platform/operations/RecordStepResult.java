@@ -5,8 +5,8 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 import java.util.Map;
@@ -14,11 +14,12 @@ import java.util.TreeMap;
 
 /** Stores the result of a job's step until the operation ends. */
 record RecordStepResult(String operation, String step, String result) implements Command {
+    @StoredAt(OperationEffect.PREFIX + "ID/steps")
     private record StepResults(Map<String, String> byStep) {}
 
     static Map<String, String> stored(StoreView view, String operation) {
         return view.get(OperationEffect.stepsRow(operation))
-                .map(row -> Json.read(row.value(), StepResults.class).byStep())
+                .map(row -> row.decode(StepResults.class).byStep())
                 .orElse(Map.of());
     }
 
@@ -46,7 +47,7 @@ record RecordStepResult(String operation, String step, String result) implements
         // The controller deletes both rows when the operation ends.
         view.get(OperationEffect.row(operation))
                 .ifPresent(running -> builder.expect(OperationEffect.row(operation), running.modRevision())
-                        .put(OperationEffect.stepsRow(operation), Json.bytes(new StepResults(all))));
+                        .put(OperationEffect.stepsRow(operation), new StepResults(all)));
         return CommandPlan.of(builder, new Key(CoreKinds.OPERATION, operation), step);
     }
 }

@@ -1,14 +1,11 @@
 package dev.covey.master.platform.version;
 
-import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.api.ForwardingPolicy;
-import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Problem;
-import dev.covey.model.json.Json;
-import dev.covey.runtime.store.RowMutation;
+import dev.covey.model.ProblemException;
+import dev.covey.model.StoredAt;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.DatabaseVersion;
 import dev.covey.runtime.store.StoreView;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,13 +14,15 @@ import java.util.Optional;
  *
  * @param minVersion the oldest release that supports this level
  * @param features what this level adds, for messages
+ * @param etcdVersion the minor version of etcd in that release, such as 3.7; a newer etcd acts as this one
  */
-public record FeatureLevel(int number, ReleaseVersion minVersion, String features) {
+@StoredAt(FeatureLevel.ROW)
+public record FeatureLevel(int number, ReleaseVersion minVersion, String features, String etcdVersion) {
     /** The key of the cluster's level. A cluster without this row is at level 1. */
     public static final String ROW = "upgrade/feature-level";
 
     /** The features of the first release. */
-    private static final FeatureLevel INITIAL = new FeatureLevel(1, new ReleaseVersion(0, 1, 0), "");
+    private static final FeatureLevel INITIAL = new FeatureLevel(1, new ReleaseVersion(0, 1, 0), "", "3.7");
 
     /** Returns the highest level of this release, at which new clusters start. */
     public static FeatureLevel latest() {
@@ -32,14 +31,12 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
 
     /** Returns the cluster's level. */
     public static FeatureLevel of(StoreView view) {
-        return view.get(ROW)
-                .map(row -> Json.read(row.value(), FeatureLevel.class))
-                .orElse(INITIAL);
+        return view.get(ROW).map(row -> row.decode(FeatureLevel.class)).orElse(INITIAL);
     }
 
-    /** Returns the change that makes this the cluster's level. */
-    public RowMutation.Put row() {
-        return new RowMutation.Put(ROW, Json.bytes(this));
+    /** Adds the changes that make this the cluster's level. */
+    public void addTo(TransactionBuilder builder) {
+        builder.put(ROW, this).put(DatabaseVersion.row(etcdVersion));
     }
 
     /** Returns why a node cannot run a version at this level. Unnumbered versions pass. */
@@ -52,32 +49,13 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
                                 .formatted(minVersion, number, release)));
     }
 
-    /** Throws a conflict unless the cluster has reached this level. */
-    public void require(StoreView view) {
-        int current = of(view).number();
-        if (current < number) {
-            throw CommandPreconditions.conflict(
+    /** Throws a conflict if something, such as a field, needs a higher level than this one. */
+    public void require(int needed, String what) {
+        if (number < needed) {
+            throw new ProblemException(new Problem.Conflict(
                     "feature_level",
-                    "This requires feature level %d (%s), and the cluster is at level %d."
-                                    .formatted(number, features, current)
-                            + " Upgrade all nodes to Covey %s or later, then run 'covey upgrade finalize'."
-                                    .formatted(minVersion));
+                    "%s needs feature level %d, and the cluster is at level %d. Upgrade all nodes, then run 'covey upgrade finalize'."
+                            .formatted(what, needed, number)));
         }
-    }
-
-    /** Returns the endpoints with their writes refused below this level. Reads are unchanged. */
-    public List<ApiEndpoint> gate(StoreReader reader, List<ApiEndpoint> endpoints) {
-        return endpoints.stream().map(endpoint -> gate(reader, endpoint)).toList();
-    }
-
-    private ApiEndpoint gate(StoreReader reader, ApiEndpoint endpoint) {
-        if (endpoint.reach() != ForwardingPolicy.ACTIVE
-                || endpoint.route().method().safe()) {
-            return endpoint;
-        }
-        return endpoint.withHandler(call -> {
-            require(reader.local().view());
-            return endpoint.handler().handle(call);
-        });
     }
 }

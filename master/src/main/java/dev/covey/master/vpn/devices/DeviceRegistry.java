@@ -77,7 +77,7 @@ public final class DeviceRegistry {
 
     private ApiResponse handle(ApiCall call) {
         return executor.finish(
-                call, Json.readStrict(call.request().json(), RecordDevice.class).command());
+                call, Json.read(call.request().json(), RecordDevice.class).command());
     }
 
     /**

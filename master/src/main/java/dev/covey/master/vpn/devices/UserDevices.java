@@ -1,6 +1,6 @@
 package dev.covey.master.vpn.devices;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -16,7 +16,10 @@ import java.util.Optional;
  *
  * @param devices oldest first
  */
+@StoredAt(UserDevices.PREFIX)
 public record UserDevices(List<KnownDevice> devices) {
+
+    static final String PREFIX = "d/";
     private static final int MAX_DEVICES = 1000;
 
     /** Apps fetch every hour, which must not cause a write each time. */
@@ -37,7 +40,7 @@ public record UserDevices(List<KnownDevice> devices) {
     /** Reads the devices of the user with this id. */
     public static UserDevices of(StoreView view, String user) {
         return view.get(row(user))
-                .map(row -> Json.read(row.value(), UserDevices.class))
+                .map(row -> row.decode(UserDevices.class))
                 .orElseGet(() -> new UserDevices(List.of()));
     }
 
@@ -91,11 +94,11 @@ public record UserDevices(List<KnownDevice> devices) {
         if (devices.isEmpty()) {
             builder.delete(row(user));
         } else {
-            builder.put(row(user), Json.bytes(this));
+            builder.put(row(user), this);
         }
     }
 
     private static String row(String user) {
-        return "d/" + user;
+        return PREFIX + user;
     }
 }

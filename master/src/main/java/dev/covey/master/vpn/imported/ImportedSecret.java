@@ -3,8 +3,10 @@ package dev.covey.master.vpn.imported;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.ProtocolStack.Protocol;
 import dev.covey.model.vpn.UserSpec;
@@ -26,6 +28,7 @@ import java.util.Optional;
  * @param method The cipher; required for Shadowsocks.
  * @param routes The routes whose inbounds accept it.
  */
+@StoredAt("sealed/imported-secrets")
 public record ImportedSecret(
         Protocol protocol, String secret, Optional<String> flow, Optional<String> method, List<String> routes) {
     /** The most that a user can have. */
@@ -54,7 +57,7 @@ public record ImportedSecret(
                 "is required for Shadowsocks, and only there.");
         ProtocolStack stack = protocol == Protocol.SHADOWSOCKS
                 ? new ProtocolStack(
-                        protocol, ProtocolStack.Transport.TCP, ProtocolStack.Security.NONE, "", method.orElseThrow())
+                        protocol, ProtocolStack.Transport.TCP, ProtocolStack.Security.NONE, "", method.orElse(""))
                 : new ProtocolStack(protocol, ProtocolStack.Transport.TCP, ProtocolStack.Security.TLS, "", "");
         secret = protocol == Protocol.VLESS || protocol == Protocol.VMESS ? secret.toLowerCase(Locale.ROOT) : secret;
         FieldChecks.require(
@@ -75,8 +78,8 @@ public record ImportedSecret(
         return user.spec()
                 .imported()
                 .flatMap(account -> account.secrets().sealed())
-                .map(box ->
-                        List.of(Json.read(Json.utf8(unsealer.open(user.key().specRow(), box)), ImportedSecret[].class)))
+                .map(box -> List.of(
+                        StoredJson.read(Json.utf8(unsealer.open(user.key().specRow(), box)), ImportedSecret[].class)))
                 .orElse(List.of());
     }
 

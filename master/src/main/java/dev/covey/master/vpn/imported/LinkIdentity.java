@@ -4,7 +4,9 @@ import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.model.vpn.PanelSpec;
 import dev.covey.model.vpn.UserSpec;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
  * @param number The number in signed tokens.
  * @param notBefore Signed tokens that were issued earlier are refused.
  */
+@StoredAt("sealed/imported-url")
 public record LinkIdentity(
         @OmittedIfEmpty Optional<String> token,
         @OmittedIfEmpty Optional<String> name,
@@ -41,7 +44,7 @@ public record LinkIdentity(
         return user.spec()
                 .imported()
                 .flatMap(account -> account.link().sealed())
-                .map(box -> Json.read(Json.utf8(unsealer.open(user.key().specRow(), box)), LinkIdentity.class))
+                .map(box -> StoredJson.read(Json.utf8(unsealer.open(user.key().specRow(), box)), LinkIdentity.class))
                 .orElse(NONE);
     }
 

@@ -6,6 +6,7 @@ import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.master.platform.operations.RecurringOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
@@ -31,6 +32,7 @@ public final class InboundCertificateOrders implements RecurringOperation {
     private static final Duration RETRY = Duration.ofMinutes(5);
 
     /** The inbound's id. */
+    @StoredAt("parameters/inbound-certificate")
     record Parameters(String inbound) {}
 
     @Override

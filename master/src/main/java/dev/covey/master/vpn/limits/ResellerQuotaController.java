@@ -8,7 +8,6 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.access.ResellerQuota;
 import dev.covey.model.json.EnumNames;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -92,7 +91,7 @@ public final class ResellerQuotaController implements Controller {
         var next = new QuotaPeriod(period.offsetBytes(), period.startedAt(), level);
         TransactionBuilder builder = context.newTransaction();
         if (!was.equals(Optional.of(next))) {
-            builder.put(QuotaPeriod.PREFIX + admin.id(), Json.bytes(next));
+            builder.put(QuotaPeriod.PREFIX + admin.id(), next);
         }
         if (level.compareTo(period.level()) > 0) {
             context.event(builder, event(admin, level));

@@ -1,6 +1,6 @@
 package dev.covey.master.vpn.limits;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -12,6 +12,7 @@ import java.util.Optional;
  *
  * @param weighted bytes times the coefficient of the node that carried them
  */
+@StoredAt(UsageCounter.PREFIX)
 public record UsageCounter(long up, long down, long weighted) {
     /** The prefix of all counters. */
     public static final String PREFIX = "c/";
@@ -31,7 +32,7 @@ public record UsageCounter(long up, long down, long weighted) {
 
     /** Reads a row. */
     public static UsageCounter read(StoreRow row) {
-        return Json.read(row.value(), UsageCounter.class);
+        return row.decode(UsageCounter.class);
     }
 
     /** What counts against a limit: the weighted bytes less an offset. */
@@ -51,7 +52,7 @@ public record UsageCounter(long up, long down, long weighted) {
 
     /** The change that writes it. */
     public RowMutation.Put put(long number) {
-        return new RowMutation.Put(row(number), Json.bytes(this));
+        return new RowMutation.Put(row(number), this);
     }
 
     /** The user number of a row's key, if it is one of these. */

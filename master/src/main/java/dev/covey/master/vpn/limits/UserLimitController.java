@@ -158,7 +158,9 @@ public final class UserLimitController implements Controller {
                 UsageCounter.of(resources.view(), spec.number()).used(spec.usedOffsetBytes()),
                 settings.dataLimitBytes(),
                 settings.expiresAt(),
-                settings.plan().flatMap(id -> resources.get(VpnKinds.PLAN, id)).map(Resource::name),
+                settings.plan()
+                        .flatMap(id -> resources.getIfReadable(VpnKinds.PLAN, id))
+                        .map(Resource::name),
                 settings.owner()
                         .flatMap(id -> resources.get(CoreKinds.ADMIN, id))
                         .map(Resource::name));

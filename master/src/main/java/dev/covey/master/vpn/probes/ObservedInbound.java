@@ -1,6 +1,6 @@
 package dev.covey.master.vpn.probes;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param active whether it serves
  * @param why the reason in one sentence, if the inbound does not serve
  */
+@StoredAt(ObservedInbound.PREFIX)
 public record ObservedInbound(String node, long generation, boolean active, String why) {
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/inbound/";
@@ -28,11 +29,11 @@ public record ObservedInbound(String node, long generation, boolean active, Stri
     }
 
     private static ObservedInbound read(StoreRow row) {
-        return Json.read(row.value(), ObservedInbound.class);
+        return row.decode(ObservedInbound.class);
     }
 
     /** The change that writes it. */
     public RowMutation put(String inbound) {
-        return new RowMutation.Put(row(inbound), Json.bytes(this));
+        return new RowMutation.Put(row(inbound), this);
     }
 }

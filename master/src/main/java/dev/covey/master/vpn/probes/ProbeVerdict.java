@@ -1,6 +1,6 @@
 package dev.covey.master.vpn.probes;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 
@@ -20,12 +20,13 @@ public enum ProbeVerdict {
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/probe/";
 
-    private record Stored(ProbeVerdict verdict) {}
+    @StoredAt(PREFIX)
+    private record Row(ProbeVerdict verdict) {}
 
     /** The stored verdict on an inbound. */
     public static ProbeVerdict of(StoreView view, String inbound) {
         return view.get(PREFIX + inbound)
-                .map(row -> Json.read(row.value(), Stored.class).verdict())
+                .map(row -> row.decode(Row.class).verdict())
                 .orElse(HEALTHY);
     }
 
@@ -33,7 +34,7 @@ public enum ProbeVerdict {
     public RowMutation change(String inbound) {
         return this == HEALTHY
                 ? new RowMutation.Delete(PREFIX + inbound)
-                : new RowMutation.Put(PREFIX + inbound, Json.bytes(new Stored(this)));
+                : new RowMutation.Put(PREFIX + inbound, new Row(this));
     }
 
     /** Whether it takes the inbound out of subscriptions. */

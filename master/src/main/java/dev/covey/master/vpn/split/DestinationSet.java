@@ -1,11 +1,13 @@
 package dev.covey.master.vpn.split;
 
+import dev.covey.model.StoredAt;
 import dev.covey.pki.Sha256Digests;
 
 /**
  * Domains and networks in the notation of {@code SplitEntries}. Each part is one text with spaces between its entries,
  * which takes a quarter of the memory of a list.
  */
+@StoredAt("file/split-list")
 public record DestinationSet(String domains, String networks) {
 
     /** No destinations. */

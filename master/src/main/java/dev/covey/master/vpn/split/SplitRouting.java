@@ -41,11 +41,15 @@ public record SplitRouting(Map<String, SplitPolicy> policies, Map<String, Destin
         Map<String, DestinationSet> lists = new HashMap<>();
         Map<String, String> digests = new HashMap<>();
         for (var list : resources.list(VpnKinds.SPLIT_LIST)) {
-            content(resources, list).ifPresent(set -> {
-                String digest = set.digest();
-                digests.put(list.id(), digest);
-                lists.put(digest, set);
-            });
+            resources
+                    .faults()
+                    .isolate(() -> content(resources, list))
+                    .flatMap(found -> found)
+                    .ifPresent(set -> {
+                        String digest = set.digest();
+                        digests.put(list.id(), digest);
+                        lists.put(digest, set);
+                    });
         }
         Map<String, SplitPolicy> policies = new HashMap<>();
         resources
@@ -68,7 +72,7 @@ public record SplitRouting(Map<String, SplitPolicy> policies, Map<String, Destin
     }
 
     private static SplitPolicy policy(Resources resources, InboundSettings inbound, Map<String, String> digests) {
-        var pool = resources.get(VpnKinds.ROUTE, inbound.route());
+        var pool = resources.getIfReadable(VpnKinds.ROUTE, inbound.route());
         Optional<RouteSpec> route = pool.map(Resource::spec).filter(_ -> inbound.split() == SplitMode.DEFAULT);
         String list = digests.getOrDefault(route.map(RouteSpec::splitList).orElse(inbound.splitList()), "");
         return new SplitPolicy(

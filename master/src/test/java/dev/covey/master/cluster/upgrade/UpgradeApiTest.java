@@ -1,22 +1,15 @@
 package dev.covey.master.cluster.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.cluster.membership.join.VersionSkewPolicy;
-import dev.covey.master.platform.api.AccessLevel;
-import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.cluster.nodes.NodeStatus;
@@ -24,6 +17,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.DatabaseVersion;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.UpgradeReport;
@@ -110,40 +104,20 @@ final class UpgradeApiTest {
 
     @Test
     void theLevelRisesOnceEveryNodeSupportsItAndOlderNodesStayOutAfterwards() {
-        FeatureLevel lower = new FeatureLevel(0, new ReleaseVersion(0, 0, 0), "");
-        seed.commit(new TransactionBuilder(fixture.store.view()).put(lower.row()));
+        FeatureLevel lower = new FeatureLevel(0, new ReleaseVersion(0, 0, 0), "", "3.6");
+        seed.commit(new TransactionBuilder(fixture.store.view()).put(FeatureLevel.ROW, lower));
         StoreReader reader = new StoreReader(fixture.store, new ResourceCache(), Clock.system());
         runs("a-worker", "0.0.9");
         assertThat(post(":finalize", "{}").text()).contains("nodes_outdated", "a-worker");
         assertThat(VersionSkewPolicy.fault("0.0.9", reader.local())).isEmpty();
 
         runs("a-worker", "0.1.0");
+        assertRefused("{'source':'0.2.0'}", "covey upgrade finalize");
         assertThat(post(":finalize", "{}").status()).isEqualTo(204);
         assertThat(FeatureLevel.of(fixture.store.view())).isEqualTo(FeatureLevel.latest());
+        assertThat(DatabaseVersion.of(fixture.store.view()))
+                .contains(FeatureLevel.latest().etcdVersion());
         assertThat(VersionSkewPolicy.fault("0.0.9", reader.local()).map(Problem::code))
                 .contains("version_too_old");
-    }
-
-    @Test
-    @SuppressWarnings("NullAway") // neither the gate nor this handler reads the call
-    void aGatedWriteIsRefusedUntilTheClusterReachesItsLevel() {
-        FeatureLevel next = new FeatureLevel(FeatureLevel.latest().number() + 1, new ReleaseVersion(0, 2, 0), "things");
-        StoreReader reader = new StoreReader(fixture.store, new ResourceCache(), Clock.system());
-        ApiResponse done = ApiResponse.json(List.of());
-        EndpointDoc doc = EndpointDoc.reads("things", "Things.", String.class);
-        List<ApiEndpoint> gated = next.gate(
-                reader,
-                List.of(
-                        ApiEndpoint.reads("/v1/things", AccessLevel.ADMIN, doc, _ -> done),
-                        ApiEndpoint.writes(RequestMethod.POST, "/v1/things", AccessLevel.ADMIN, doc, _ -> done)));
-
-        assertThat(gated.getFirst().handler().handle(null)).isSameAs(done);
-        assertThatThrownBy(() -> gated.getLast().handler().handle(null))
-                .isInstanceOfSatisfying(
-                        ProblemException.class,
-                        e -> assertThat(e.problem().code()).isEqualTo("feature_level"));
-
-        seed.commit(new TransactionBuilder(fixture.store.view()).put(next.row()));
-        assertThat(gated.getLast().handler().handle(null)).isSameAs(done);
     }
 }

@@ -261,7 +261,8 @@ public final class RecordSchemas {
             String source = Files.readString(
                     ROOT.resolve(host.split("\\.")[2], "src/main/java", host.replace('.', '/') + ".java"));
             Matcher comment = Pattern.compile(
-                            "/\\*\\*((?:[^*]++|\\*(?!/))*+)\\*/[\\w@\\s]*record " + type.getSimpleName() + "\\b")
+                            "/\\*\\*((?:[^*]++|\\*(?!/))*+)\\*/(?:\\s|@\\w+(?:\\([^)]*\\))?|public|private)*+record "
+                                    + type.getSimpleName() + "\\b")
                     .matcher(source);
             return comment.find()
                     ? comment.group(1).replaceAll("\\s*\n\\s*\\*?\\s*", " ").strip()

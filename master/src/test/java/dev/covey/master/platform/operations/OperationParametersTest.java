@@ -2,12 +2,14 @@ package dev.covey.master.platform.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.StoredAt;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class OperationParametersTest {
+    @StoredAt("parameters/example")
     record Example(String name, int port, boolean hasQuery, Optional<String> zone) {}
 
     @Test
@@ -18,6 +20,7 @@ final class OperationParametersTest {
         assertThat(OperationParameters.read(stored, Example.class)).isEqualTo(example);
     }
 
+    @StoredAt("parameters/nested")
     record Nested(Example target, List<String> ids, Optional<Long> bytes, Optional<Boolean> forced) {}
 
     @Test

@@ -1,5 +1,6 @@
 package dev.covey.model.cluster.nodes;
 
+import dev.covey.model.OpenEnum;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 public record HostAlert(Cause cause, String text) {
 
     /** What was measured. */
+    @OpenEnum(fallback = "DEGRADED")
     public enum Cause {
         MACHINE_PAUSED,
         CPU_STARVED,

@@ -1,12 +1,14 @@
 package dev.covey.model.cluster.nodes;
 
 import dev.covey.model.FieldChecks;
+import dev.covey.model.OpenEnum;
 import dev.covey.model.Resource;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
 
 /** What a worker may be given. Only an administrator sets a worker's purposes. */
+@OpenEnum
 public enum NodePurpose {
     /** Inbounds with their users, and probes of other inbounds. */
     VPN,

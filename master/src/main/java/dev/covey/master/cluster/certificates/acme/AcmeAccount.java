@@ -2,7 +2,7 @@ package dev.covey.master.cluster.certificates.acme;
 
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param key the account's key, in PEM
  * @param thumbprint the thumbprint of the public key (RFC 7638)
  */
+@StoredAt(AcmeAccount.ROW)
 public record AcmeAccount(SealedSecret key, String thumbprint) {
 
     /** The key of the row. */
@@ -29,13 +30,13 @@ public record AcmeAccount(SealedSecret key, String thumbprint) {
 
     /** Reads the account; empty if none was created. */
     public static Optional<AcmeAccount> of(StoreView view) {
-        return view.get(ROW).map(row -> Json.read(row.value(), AcmeAccount.class));
+        return view.get(ROW).map(row -> row.decode(AcmeAccount.class));
     }
 
     /** Stores this account unless the cluster has one. */
     public void putIfAbsent(StoreView view, TransactionBuilder builder) {
         if (view.get(ROW).isEmpty()) {
-            builder.expect(ROW, 0).put(new RowMutation.Put(ROW, Json.bytes(this)));
+            builder.expect(ROW, 0).put(new RowMutation.Put(ROW, this));
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.certificates.acme;
 
 import dev.covey.model.SealedSecret;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.AcmeSettings;
-import dev.covey.model.json.Json;
 import dev.covey.pki.identity.RenewalSchedule;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.store.RowMutation;
@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param chain in PEM, the cluster's own certificate first
  * @param key of the certificate, in PEM
  */
+@StoredAt(PublicCertificate.ROW)
 public record PublicCertificate(String directory, List<String> names, String chain, SealedSecret key) {
 
     /** The key of the row. */
@@ -33,7 +34,7 @@ public record PublicCertificate(String directory, List<String> names, String cha
 
     /** Reads the current certificate; empty if none was issued. */
     public static Optional<PublicCertificate> of(StoreView view) {
-        return view.get(ROW).map(row -> Json.read(row.value(), PublicCertificate.class));
+        return view.get(ROW).map(row -> row.decode(PublicCertificate.class));
     }
 
     /** Returns whether the certificate matches this ACME server and these names. */
@@ -53,6 +54,6 @@ public record PublicCertificate(String directory, List<String> names, String cha
 
     /** The change that writes it. */
     public RowMutation.Put put() {
-        return new RowMutation.Put(ROW, Json.bytes(this));
+        return new RowMutation.Put(ROW, this);
     }
 }

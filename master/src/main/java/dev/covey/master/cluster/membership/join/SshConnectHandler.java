@@ -12,6 +12,7 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeRole;
@@ -39,6 +40,7 @@ public final class SshConnectHandler {
      * @param purposes of a node, comma-separated
      * @param installPackages whether a worker gets the packages for its purposes; absent for yes
      */
+    @StoredAt("parameters/ssh-connection")
     public record Parameters(
             String host,
             int port,

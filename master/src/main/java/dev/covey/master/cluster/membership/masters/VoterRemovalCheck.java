@@ -80,7 +80,7 @@ public record VoterRemovalCheck(QuorumView group, Resources resources) {
 
     /** Says how to replace the only voter. A swap takes a worker or an observer, so a second master must become one. */
     private static String howToReplace(Resources resources, Resource<NodeSpec, NodeStatus> voter) {
-        return resources.list(CoreKinds.NODE).stream()
+        return resources.complete().list(CoreKinds.NODE).stream()
                         .filter(other -> other.spec().master()
                                 && !other.spec().observer()
                                 && !other.id().equals(voter.id()))

@@ -1,7 +1,6 @@
 package dev.covey.master.cluster.membership.quorum;
 
-import dev.covey.model.json.Json;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,14 +14,11 @@ import java.util.Optional;
  * @param retryAt cluster time; absent while the attempt is under way
  * @param error why the last attempt failed; empty if none has
  */
+@StoredAt(PendingQuorumChange.ROW)
 record PendingQuorumChange(String description, String epoch, int attempt, Optional<Instant> retryAt, String error) {
     static final String ROW = "e/quorum";
 
     static Optional<PendingQuorumChange> of(StoreView view) {
-        return view.get(ROW).map(StoreRow::value).map(v -> Json.read(v, PendingQuorumChange.class));
-    }
-
-    byte[] bytes() {
-        return Json.bytes(this);
+        return view.get(ROW).map(row -> row.decode(PendingQuorumChange.class));
     }
 }

@@ -96,7 +96,10 @@ public final class QuorumController implements Controller {
             }
         }
         QuorumPolicy policy = new QuorumPolicy(
-                quorum.view(), context.resources().list(CoreKinds.NODE), successors(context), quorum::caughtUp);
+                quorum.view(),
+                context.resources().complete().list(CoreKinds.NODE),
+                successors(context),
+                quorum::caughtUp);
         ReconcilePlan plan =
                 policy.next().map(change -> begin(context, row, change)).orElseGet(() -> rest(context, row));
         return plan.withRequeueAfter(policy.isWaiting() ? OFTEN : SELDOM);
@@ -130,7 +133,7 @@ public final class QuorumController implements Controller {
                 same.map(r -> r.attempt() + 1).orElse(1),
                 Optional.empty(),
                 same.map(PendingQuorumChange::error).orElse(""));
-        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, row.bytes());
+        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, row);
         return ReconcilePlan.of(builder, change.description()).with(effect(change, row));
     }
 
@@ -173,7 +176,7 @@ public final class QuorumController implements Controller {
                 row.attempt(),
                 Optional.of(context.time().plus(pause)),
                 cut);
-        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, next.bytes());
+        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, next);
         if (!row.error().equals(cut)) {
             String text = "The group of masters could not %s: %s".formatted(withNodeNames(context, row), cut);
             context.event(builder, new EventSpec(Severity.WARNING, "quorum_change_failed", "", text));

@@ -1,6 +1,6 @@
 package dev.covey.master.guests.instances.status;
 
-import dev.covey.model.json.Json;
+import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param found ids of the instances whose disks it has
  * @param missing ids of the instances that are assigned to it, and whose disks it does not have
  */
+@StoredAt(ObservedDisks.PREFIX)
 record ObservedDisks(long incarnation, List<String> found, List<String> missing) {
 
     static final String PREFIX = "o/disks/";
@@ -24,7 +25,7 @@ record ObservedDisks(long incarnation, List<String> found, List<String> missing)
     static Map<String, ObservedDisks> all(StoreView view) {
         Map<String, ObservedDisks> all = new TreeMap<>();
         for (StoreRow row : view.list(PREFIX)) {
-            ObservedDisks report = Json.read(row.value(), ObservedDisks.class);
+            ObservedDisks report = row.decode(ObservedDisks.class);
             if (report.incarnation() == view.incarnation()) {
                 all.put(row.id(), report);
             }

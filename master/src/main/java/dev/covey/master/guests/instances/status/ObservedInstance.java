@@ -3,9 +3,9 @@ package dev.covey.master.guests.instances.status;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.model.Copyable;
 import dev.covey.model.ReportedState;
+import dev.covey.model.StoredAt;
 import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceStatus;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param version the version of its stateful cluster that it was last seen running
  */
 @Copyable
+@StoredAt(ObservedInstance.PREFIX)
 public record ObservedInstance(
         String node,
         ReportedState state,
@@ -66,11 +67,11 @@ public record ObservedInstance(
     }
 
     private static ObservedInstance read(StoreRow row) {
-        return Json.read(row.value(), ObservedInstance.class);
+        return row.decode(ObservedInstance.class);
     }
 
     /** The change that writes it. */
     public RowMutation put(String instance) {
-        return new RowMutation.Put(row(instance), Json.bytes(this));
+        return new RowMutation.Put(row(instance), this);
     }
 }

@@ -4,7 +4,6 @@ import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.wire.v1.FromAgent;
@@ -29,7 +28,7 @@ public record OwnDiskReports(DispatchContext context) implements DispatchFeature
                 inDoubt(resources, message.getReport().getMissingDisksList()));
         String row = ObservedDisks.PREFIX + session.node();
         if (!disks.found().isEmpty() || !disks.missing().isEmpty()) {
-            context.reports().write(new RowMutation.Put(row, Json.bytes(disks)));
+            context.reports().write(new RowMutation.Put(row, disks));
         } else if (resources.view().get(row).isPresent()) {
             nodeDeleted(session.node());
         }

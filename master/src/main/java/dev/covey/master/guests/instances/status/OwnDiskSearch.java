@@ -4,12 +4,12 @@ import dev.covey.master.guests.placement.NewestCopy;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
@@ -39,6 +39,7 @@ public final class OwnDiskSearch {
      *
      * @param incarnation of the cluster in which it was chosen
      */
+    @StoredAt(CHOICE_PREFIX)
     public record DiskChoice(String node, long incarnation) {}
 
     public OwnDiskSearch(Resources resources) {
@@ -87,7 +88,7 @@ public final class OwnDiskSearch {
         return resources
                 .view()
                 .get(CHOICE_PREFIX + instance)
-                .map(row -> Json.read(row.value(), DiskChoice.class))
+                .map(row -> row.decode(DiskChoice.class))
                 .filter(choice -> choice.incarnation() == resources.view().incarnation())
                 .map(DiskChoice::node)
                 .filter(node -> resources.get(CoreKinds.NODE, node).isPresent());

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances.status;
 
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.FailoverSettings;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.SingletonTimeouts;
@@ -12,6 +12,7 @@ import java.time.Duration;
  * before it grants a longer lease, so every later master knows how long to wait before it starts a singleton elsewhere.
  * A worker without a row has the default lease.
  */
+@StoredAt(RecordedLease.PREFIX)
 record RecordedLease(long millis) {
 
     /** The prefix of all these rows. */
@@ -20,7 +21,7 @@ record RecordedLease(long millis) {
     /** Returns a worker's recorded lease. */
     static RecordedLease of(StoreView view, String node) {
         return view.get(PREFIX + node)
-                .map(row -> Json.read(row.value(), RecordedLease.class))
+                .map(row -> row.decode(RecordedLease.class))
                 .orElse(new RecordedLease(FailoverSettings.DEFAULT.singletonLeaseMillis()));
     }
 
@@ -33,6 +34,6 @@ record RecordedLease(long millis) {
     RowMutation write(String node) {
         return millis == FailoverSettings.DEFAULT.singletonLeaseMillis()
                 ? new RowMutation.Delete(PREFIX + node)
-                : new RowMutation.Put(PREFIX + node, Json.bytes(this));
+                : new RowMutation.Put(PREFIX + node, this);
     }
 }

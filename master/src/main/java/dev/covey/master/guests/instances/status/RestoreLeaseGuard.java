@@ -70,7 +70,7 @@ final class RestoreLeaseGuard {
         lifted = waited.compareTo(longest) >= 0
                 || RecoveryRecord.all(resources.view()).stream()
                         .noneMatch(recovery -> now.isBefore(recovery.at().plus(longest)));
-        List<String> awaited = resources.list(CoreKinds.NODE).stream()
+        List<String> awaited = resources.complete().list(CoreKinds.NODE).stream()
                 .filter(node -> !lifted && node.spec().serves(NodePurpose.INSTANCES))
                 .filter(node -> !node.id().equals(asker) && !cleared.contains(node.id()))
                 .map(Resource::name)

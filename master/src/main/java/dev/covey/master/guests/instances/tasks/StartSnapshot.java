@@ -7,6 +7,7 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
+import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.TokenScope;
 import dev.covey.model.guests.GuestKinds;
@@ -27,6 +28,7 @@ public record StartSnapshot(String id, String instance, String image) implements
     public static final String IN_CLOUD = "server-snapshot";
 
     /** The id of the instance, and the name of the image. */
+    @StoredAt("parameters/instance-snapshot")
     public record Parameters(String instance, String image) {}
 
     public StartSnapshot {

@@ -3,7 +3,9 @@ package dev.covey.master.vpn.subscription.relay;
 import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.StoredAt;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.seal.SealKeys;
@@ -53,6 +55,7 @@ public final class ProfileCache {
     /** The revision at which each hash was last known to be valid, least recently saved first. */
     private final SequencedMap<String, Long> revisions = new LinkedHashMap<>();
 
+    @StoredAt("file/subscription")
     private record SavedProfile(Instant savedAt, RelayedProfile profile) {}
 
     /** Opens the copies in a directory, which holds at most {@code capacity} of them. */
@@ -152,7 +155,7 @@ public final class ProfileCache {
         try {
             return SecretFile.readText(directory.resolve(hash), 2 * SecretSealer.MAX_BYTES)
                     .map(box -> sealer(token).open(hash, new SealedSecret(box)))
-                    .map(json -> Json.read(json, SavedProfile.class))
+                    .map(json -> StoredJson.read(json, SavedProfile.class))
                     .filter(saved -> saved.savedAt().plus(maxAge).isAfter(clock.instant()))
                     .map(SavedProfile::profile);
         } catch (ProblemException e) {

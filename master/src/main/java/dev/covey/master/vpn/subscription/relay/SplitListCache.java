@@ -5,6 +5,7 @@ import dev.covey.master.vpn.split.SplitPolicy;
 import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.StoredJson;
 import dev.covey.model.vpn.SplitListSpec;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class SplitListCache {
     private Optional<DestinationSet> read(String digest) {
         try {
             return SecretFile.readText(directory.resolve(digest), SplitRouting.MAX_PROFILE_BYTES)
-                    .map(json -> Json.read(Json.utf8(json), DestinationSet.class))
+                    .map(json -> StoredJson.read(Json.utf8(json), DestinationSet.class))
                     .filter(list -> list.digest().equals(digest));
         } catch (ProblemException e) {
             LOG.warn("Cannot read a saved split list: {}", e.getMessage());

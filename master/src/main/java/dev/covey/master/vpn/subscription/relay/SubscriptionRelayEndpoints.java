@@ -53,7 +53,7 @@ public record SubscriptionRelayEndpoints(StoreReader reader, SubscriptionService
 
     private Object lookup(ApiRequest request) {
         authenticate(request);
-        LookupRequest lookup = Json.readStrict(request.json(), LookupRequest.class);
+        LookupRequest lookup = Json.read(request.json(), LookupRequest.class);
         return reader.confirmingDenial(
                 () -> new RelayResponder(subscriptions).lookup(reader.local().view(), lookup),
                 reply -> reply.profile().isEmpty());
@@ -61,7 +61,7 @@ public record SubscriptionRelayEndpoints(StoreReader reader, SubscriptionService
 
     private Object check(ApiRequest request) {
         authenticate(request);
-        CheckRequest check = Json.readStrict(request.json(), CheckRequest.class);
+        CheckRequest check = Json.read(request.json(), CheckRequest.class);
         return reader.confirmingDenial(
                 () -> new RelayResponder(subscriptions).check(reader.local(), check),
                 reply -> !reply.invalid().isEmpty());
@@ -69,7 +69,7 @@ public record SubscriptionRelayEndpoints(StoreReader reader, SubscriptionService
 
     private Object list(ApiRequest request) {
         authenticate(request);
-        return new RelayResponder(subscriptions).list(Json.readStrict(request.json(), RelayProtocol.ListRequest.class));
+        return new RelayResponder(subscriptions).list(Json.read(request.json(), RelayProtocol.ListRequest.class));
     }
 
     private Object acme(ApiRequest request) {
