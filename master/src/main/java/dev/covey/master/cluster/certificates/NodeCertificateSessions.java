@@ -31,7 +31,7 @@ public final class NodeCertificateSessions implements DispatchFeature {
 
     @Override
     public void itemsLoaded(Resources resources) {
-        forgetCertificates(resources.view());
+        context.isolation().run(() -> forgetCertificates(resources.view()));
     }
 
     @Override

@@ -85,7 +85,8 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         this.mailbox = new DispatchMailbox(wake);
         Epoch epoch = info.epoch();
         Store store = dependencies.store();
-        AssignmentCatalog catalog = new AssignmentCatalog(registered.shared());
+        AssignmentCatalog catalog = new AssignmentCatalog(
+                registered.shared(), new FaultIsolation(dependencies.cache().faults()));
         AgentSessionRegistry sessions = new AgentSessionRegistry();
         ReportBatchWriter reports = new ReportBatchWriter(epoch, store, ids, mailbox);
         this.context = new DispatchContext(
@@ -165,7 +166,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
             return;
         }
         try {
-            handler.handle(session, message);
+            context.isolation().run(() -> handler.handle(session, message));
             handler.readOn(session);
         } catch (RuntimeException e) {
             LOG.error("closing the session of node {}: its message could not be handled", session.node(), e);
@@ -201,9 +202,9 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
             startOver();
         }
         closeIdleSessions();
-        features.forEach(feature -> feature.tick(nanos));
+        context.callEach(features, feature -> feature.tick(nanos));
         context.reports().flush(nanos);
-        features.forEach(feature -> feature.flush(nanos));
+        context.callEach(features, feature -> feature.flush(nanos));
         context.barrier().begin(nanos);
         context.sessions().pump();
         return mailbox.isEmpty() && context.watchBarrier().isLoaded() ? pause(nanos) : Duration.ZERO;
@@ -224,7 +225,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         }
         if (!context.watchBarrier().isLoaded() && features.stream().allMatch(DispatchFeature::loadMore)) {
             context.watchBarrier().loaded();
-            features.forEach(DispatchFeature::loadCompleted);
+            context.callEach(features, DispatchFeature::loadCompleted);
         }
     }
 
@@ -241,10 +242,14 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         }
         context.watchBarrier().begin(watches, seen);
         Resources resources = context.resources();
-        features.forEach(feature -> feature.reset(resources));
+        boolean complete = context.callEach(features, feature -> feature.reset(resources));
         context.assignments().load(resources);
-        members.listMasters();
-        features.forEach(feature -> feature.itemsLoaded(resources));
+        complete &= context.isolation().run(members::listMasters);
+        complete &= context.callEach(features, feature -> feature.itemsLoaded(resources));
+        if (!complete) {
+            // Any node may lack something now, such as its firewall.
+            context.isolation().holdAll();
+        }
     }
 
     private void watched(int place, WatchBatch batch) {
@@ -252,9 +257,9 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
             case WatchBatch.Changes changes -> {
                 List<String> rows = changes.rows().stream().map(RowChange::key).toList();
                 Resources resources = context.resources();
-                features.forEach(feature -> feature.changed(resources, rows));
+                context.callEach(features, feature -> feature.changed(resources, rows));
                 context.assignments().changed(resources, rows);
-                members.changed(rows);
+                context.isolation().run(() -> members.changed(rows));
                 context.watchBarrier().delivered(place, changes.revision());
             }
             case WatchBatch.Bookmark(long revision) -> context.watchBarrier().delivered(place, revision);
@@ -273,8 +278,11 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     private void closeIdleSessions() {
         if (now >= nextCheckAt) {
             nextCheckAt = now + IDLE.toNanos();
-            handler.closeIdleSessions();
-            features.forEach(DispatchFeature::everySecond);
+            if (context.isolation().isAnyRepaired(context.dependencies().store().view())) {
+                startOver();
+            }
+            context.isolation().run(handler::closeIdleSessions);
+            context.callEach(features, DispatchFeature::everySecond);
         }
     }
 

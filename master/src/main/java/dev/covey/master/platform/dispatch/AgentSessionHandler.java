@@ -109,7 +109,7 @@ final class AgentSessionHandler {
             case REPORT -> report(session, message);
             case ASK_FULL -> askFull(session, message.getAskFull());
             case MESSAGE_NOT_SET -> LOG.debug("node {} sent an unknown message", session.node());
-            default -> features.forEach(feature -> feature.received(session, message));
+            default -> context.callEach(features, feature -> feature.received(session, message));
         }
     }
 
@@ -128,7 +128,7 @@ final class AgentSessionHandler {
     private void register(AgentSession session, Register register) {
         context.barrier().then(session.key("register"), () -> {
             if (session.state == AgentSession.State.GREETING) {
-                admit(session, register);
+                context.isolation().run(() -> admit(session, register));
             }
         });
     }
@@ -184,7 +184,7 @@ final class AgentSessionHandler {
 
         context.sessions().open(session).ifPresent(AgentSessionHandler::replace);
         session.send(FromMaster.newBuilder().setWelcome(welcome(session)));
-        features.forEach(feature -> feature.opened(session, register));
+        context.callEach(features, feature -> feature.opened(session, register));
         feed(session, feed -> feed.start(register.getAppliedHash()));
         beat(session, false, register.getClockMillis());
     }
@@ -212,7 +212,7 @@ final class AgentSessionHandler {
                 .setHeartbeatMillis(heartbeatMillis())
                 .setClusterMillis(context.dependencies().time().now().toEpochMilli())
                 .setMasters(masters.get());
-        features.forEach(feature -> feature.welcome(session, welcome));
+        context.callEach(features, feature -> feature.welcome(session, welcome));
         return welcome.build();
     }
 
@@ -248,7 +248,7 @@ final class AgentSessionHandler {
                 .setSeq(heartbeat.getSeq())
                 .setNodeTimeoutMillis(nodeTimeout.toMillis())
                 .setClusterMillis(context.dependencies().time().now().toEpochMilli());
-        features.forEach(feature -> feature.answer(session, heartbeat, answer));
+        context.callEach(features, feature -> feature.answer(session, heartbeat, answer));
         return answer.build();
     }
 
@@ -286,7 +286,7 @@ final class AgentSessionHandler {
             reportCheck.checkItems(session, report.getItemsList());
             report.getItemsList().forEach(item -> context.assignments().reported(session.node(), item));
         }
-        features.forEach(feature -> feature.received(session, message));
+        context.callEach(features, feature -> feature.received(session, message));
         context.reports()
                 .then(
                         session.key("report"),

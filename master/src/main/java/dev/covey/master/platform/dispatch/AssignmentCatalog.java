@@ -11,11 +11,17 @@ import org.jspecify.annotations.Nullable;
 public final class AssignmentCatalog {
 
     private final SharedAssignments shared;
+    private final FaultIsolation isolation;
     private final Map<String, NodeAssignments> nodes = new HashMap<>();
     private final Map<String, String> places = new HashMap<>();
 
-    AssignmentCatalog(SharedAssignments shared) {
+    AssignmentCatalog(SharedAssignments shared, FaultIsolation isolation) {
         this.shared = shared;
+        this.isolation = isolation;
+    }
+
+    FaultIsolation isolation() {
+        return isolation;
     }
 
     SharedAssignments shared() {
@@ -26,6 +32,7 @@ public final class AssignmentCatalog {
     void clear() {
         nodes.clear();
         places.clear();
+        isolation.clear();
     }
 
     /** Returns a node's assignments other than the shared ones. */

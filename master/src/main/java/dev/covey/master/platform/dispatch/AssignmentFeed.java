@@ -103,7 +103,10 @@ public final class AssignmentFeed {
 
     /** Sends until the stream applies back-pressure. */
     void pump() {
-        while (phase != Phase.SILENT && hasMore() && stream.ready()) {
+        while (phase != Phase.SILENT
+                && hasMore()
+                && stream.ready()
+                && !catalog.isolation().isHeld(node)) {
             boolean expected = phase != Phase.LIVE;
             Assignments next = phase == Phase.WALKING ? walk() : delta();
             if (expected || next.getSetCount() + next.getRemoveCount() > 0) {

@@ -5,12 +5,15 @@ import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ItemStatus;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,12 +42,23 @@ public final class AssignmentUpdater {
 
     /** Loads the items of all sources, and deletes reports about resources that no longer exist. */
     void load(Resources resources) {
-        for (Kind kind : sources.keySet()) {
+        Set<String> unbuilt = new HashSet<>();
+        sources.forEach((kind, source) -> {
             for (String id : resources.view().ids(kind)) {
-                build(resources, new Key(kind, id)).forEach(catalog::place);
+                Key key = new Key(kind, id);
+                if (!catalog.isolation().run(() -> build(resources, key).forEach(catalog::place))) {
+                    unbuilt.addAll(source.itemKeys(key));
+                    Stream<String> reports = source.reportRows().stream().map(rows -> rows.rowPrefix() + id);
+                    catalog.isolation()
+                            .holdNodesIn(
+                                    resources.view(),
+                                    Stream.concat(Stream.of(key.specRow(), key.statusRow()), reports));
+                }
             }
-        }
-        observed.deleteOrphans(resources.view(), catalog);
+        });
+        observed.deleteOrphans(
+                resources.view(),
+                item -> unbuilt.contains(item) || catalog.nodeOf(item).isPresent());
     }
 
     /** Applies changes of these spec and status rows. */
@@ -63,7 +77,8 @@ public final class AssignmentUpdater {
 
     /** Rebuilds the assignments of a resource and of those that change with it. */
     public void reload(Resources resources, Key key) {
-        source(key).affected(resources, key).forEach(each -> reloadItem(resources, each));
+        catalog.isolation()
+                .run(() -> source(key).affected(resources, key).forEach(each -> reloadItem(resources, each)));
     }
 
     /** Rebuilds the assignments of all resources of a kind, and of no others. */
@@ -72,8 +87,10 @@ public final class AssignmentUpdater {
     }
 
     private void reloadItem(Resources resources, Key key) {
-        Map<String, PlacedItem> items = build(resources, key);
-        source(key).itemKeys(key).forEach(name -> place(name, items.get(name)));
+        catalog.isolation().run(() -> {
+            Map<String, PlacedItem> items = build(resources, key);
+            source(key).itemKeys(key).forEach(name -> place(name, items.get(name)));
+        });
     }
 
     private AssignmentSource source(Key key) {

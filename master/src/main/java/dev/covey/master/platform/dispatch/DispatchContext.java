@@ -14,6 +14,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.store.RowMutation;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -42,6 +43,20 @@ public record DispatchContext(
     /** Returns the current resources in the store. */
     public Resources resources() {
         return new Resources(dependencies.store().view(), dependencies.cache());
+    }
+
+    /** Returns what keeps an unreadable row from stopping other work. */
+    public FaultIsolation isolation() {
+        return catalog.isolation();
+    }
+
+    /** Calls each feature, and returns false if one of them has ended at an unreadable row. */
+    boolean callEach(List<DispatchFeature> features, Consumer<DispatchFeature> call) {
+        boolean complete = true;
+        for (DispatchFeature feature : features) {
+            complete &= isolation().run(() -> call.accept(feature));
+        }
+        return complete;
     }
 
     /** A node that has not been removed. */

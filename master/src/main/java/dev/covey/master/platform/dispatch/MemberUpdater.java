@@ -31,7 +31,7 @@ final class MemberUpdater {
     /** Applies changes of these spec and status rows. */
     void changed(List<String> rows) {
         Set<String> nodes = ChangedRows.ids(rows, CoreKinds.NODE);
-        nodes.forEach(this::node);
+        nodes.forEach(id -> context.isolation().run(() -> node(id)));
         if (nodes.stream().anyMatch(this::isOrWasMaster)
                 || !ChangedRows.ids(rows, CoreKinds.CLUSTER).isEmpty()) {
             listMasters();
@@ -74,7 +74,7 @@ final class MemberUpdater {
         context.heartbeats().forget(id);
         context.dependencies().metrics().remove(id);
         if (context.resources().get(CoreKinds.NODE, id).isEmpty()) {
-            features.forEach(feature -> feature.nodeDeleted(id));
+            context.callEach(features, feature -> feature.nodeDeleted(id));
         }
     }
 

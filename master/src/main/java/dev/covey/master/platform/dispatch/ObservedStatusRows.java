@@ -1,13 +1,13 @@
 package dev.covey.master.platform.dispatch;
 
 import dev.covey.model.ReportedState;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.ItemStatus;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Converts the status that agents report for their assignments into store rows. For the dispatcher's thread. */
 public final class ObservedStatusRows {
@@ -28,7 +28,7 @@ public final class ObservedStatusRows {
     void put(String node, ItemStatus reported) {
         rowsOf(reported.getKey())
                 .ifPresent(rows -> reports.write(new RowMutation.Put(
-                        row(rows, reported.getKey()), Json.bytes(rows.parser().apply(node, reported)))));
+                        row(rows, reported.getKey()), rows.parser().apply(node, reported))));
     }
 
     /** Deletes the report on an assignment. */
@@ -37,10 +37,10 @@ public final class ObservedStatusRows {
     }
 
     /** Deletes the reports on assignments that no longer exist. */
-    void deleteOrphans(StoreView view, AssignmentCatalog catalog) {
+    void deleteOrphans(StoreView view, Predicate<String> itemExists) {
         for (AssignmentSource.ReportRows rows : byPrefix.values()) {
             view.list(rows.rowPrefix()).stream()
-                    .filter(row -> catalog.nodeOf(rows.itemPrefix() + row.id()).isEmpty())
+                    .filter(row -> !itemExists.test(rows.itemPrefix() + row.id()))
                     .forEach(row -> reports.write(new RowMutation.Delete(row.key())));
         }
     }

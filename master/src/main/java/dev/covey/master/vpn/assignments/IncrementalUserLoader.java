@@ -23,6 +23,7 @@ final class IncrementalUserLoader {
     private String user = "";
     private String counter = "";
     private boolean usersThere;
+    private boolean allReadable = true;
 
     IncrementalUserLoader(DispatchContext context, UserCatalog users, UsageLedger ledger) {
         this.context = context;
@@ -33,14 +34,15 @@ final class IncrementalUserLoader {
     /** Loads one batch; returns whether loading is complete. */
     boolean step() {
         usersThere = usersThere || readUsers();
-        return usersThere && checkCounters();
+        // The counter of an unreadable user would look orphaned.
+        return usersThere && (!allReadable || checkCounters());
     }
 
     private boolean readUsers() {
         Resources resources = context.resources();
         List<StoreRow> rows = resources.view().list(Key.specPrefix(VpnKinds.USER), user, USERS_A_STEP);
         for (StoreRow row : rows) {
-            users.user(resources, row.id());
+            allReadable &= context.isolation().run(() -> users.user(resources, row.id()));
             user = row.key();
         }
         return rows.size() < USERS_A_STEP;

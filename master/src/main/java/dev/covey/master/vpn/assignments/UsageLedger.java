@@ -6,6 +6,7 @@ import dev.covey.master.vpn.assignments.NodeLedger.BatchResult;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.RowFaults;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.Store;
@@ -55,6 +56,7 @@ final class UsageLedger {
 
     private final Epoch epoch;
     private final Store store;
+    private final RowFaults faults;
     private final IdGenerator ids;
     private final DispatchMailbox mailbox;
     private final UserCatalog catalog;
@@ -88,6 +90,7 @@ final class UsageLedger {
     UsageLedger(
             Epoch epoch,
             Store store,
+            RowFaults faults,
             IdGenerator ids,
             DispatchMailbox mailbox,
             UserCatalog catalog,
@@ -95,6 +98,7 @@ final class UsageLedger {
             Consumer<String> counted) {
         this.epoch = epoch;
         this.store = store;
+        this.faults = faults;
         this.ids = ids;
         this.mailbox = mailbox;
         this.catalog = catalog;
@@ -154,8 +158,10 @@ final class UsageLedger {
         }
     }
 
+    /** An unreadable counter counts as zero, and stays out of {@link #counters} so that nothing overwrites it. */
     private UsageCounter counter(long number) {
-        return counters.computeIfAbsent(number, n -> UsageCounter.of(store.view(), n));
+        return faults.isolate(() -> counters.computeIfAbsent(number, n -> UsageCounter.of(store.view(), n)))
+                .orElse(new UsageCounter(0, 0, 0));
     }
 
     /**
@@ -254,7 +260,7 @@ final class UsageLedger {
     private void send(PendingUsageCommit going, long nanos) {
         asking = true;
         Map<Long, UsageCounter> totals = going.counters(this::counter);
-        totals.keySet().removeIf(formerOwners::containsKey);
+        totals.keySet().removeIf(number -> formerOwners.containsKey(number) || !counters.containsKey(number));
         LongFunction<String> ownerOf = number -> catalog.account(number)
                 .map(UserAssignment::owner)
                 .orElseGet(() -> formerOwners.getOrDefault(number, ""));
@@ -285,11 +291,12 @@ final class UsageLedger {
                 going.parts().entrySet()) {
             NodeLedger node = entry.getKey();
             Optional<StoreRow> row = view.get(UsageMark.row(node.node));
-            if (row.map(UsageMark::read).equals(Optional.of(entry.getValue().mark()))) {
+            Optional<UsageMark> mark = row.flatMap(stored -> faults.isolate(() -> UsageMark.read(stored)));
+            if (mark.equals(Optional.of(entry.getValue().mark()))) {
                 revision = row.get().modRevision();
             } else if (row.map(StoreRow::modRevision).orElse(0L) == node.rowRevision()) {
                 left.put(node, entry.getValue());
-            } else if (row.map(UsageMark::read).equals(Optional.of(node.committed()))) {
+            } else if (mark.equals(Optional.of(node.committed()))) {
                 // A rotation of the database's key writes every row again, with the same content.
                 node.committed(node.committed(), row.get().modRevision());
                 left.put(node, entry.getValue());

@@ -46,12 +46,14 @@ final class UsageReportHandler {
         this.ledger = new UsageLedger(
                 context.term().epoch(),
                 context.dependencies().store(),
+                context.dependencies().cache().faults(),
                 context.ids(),
                 context.mailbox(),
                 users,
                 () -> LocalDate.ofInstant(
                         context.dependencies().time().now(), context.resources().timeZone()),
-                node -> context.sessions().of(node).ifPresent(this::acknowledge));
+                node -> context.isolation()
+                        .run(() -> context.sessions().of(node).ifPresent(this::acknowledge)));
     }
 
     UsageLedger ledger() {

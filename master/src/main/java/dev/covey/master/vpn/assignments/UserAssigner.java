@@ -60,7 +60,7 @@ public final class UserAssigner implements DispatchFeature {
 
     @Override
     public void changed(Resources resources, List<String> rows) {
-        ChangedRows.ids(rows, VpnKinds.USER).forEach(id -> user(resources, id));
+        ChangedRows.ids(rows, VpnKinds.USER).forEach(id -> context.isolation().run(() -> user(resources, id)));
         ChangedRows.ids(rows, VpnKinds.INBOUND)
                 .forEach(id ->
                         context.catalog().nodeOf(new Key(VpnKinds.INBOUND, id)).ifPresent(check::inboundChanging));

@@ -72,7 +72,7 @@ public final class SingletonLeaseGranter implements DispatchFeature {
     public void itemsLoaded(Resources resources) {
         resources.view().list(RecordedLease.PREFIX).stream()
                 .map(StoreRow::id)
-                .filter(node -> resources.get(CoreKinds.NODE, node).isEmpty())
+                .filter(node -> !resources.exists(CoreKinds.NODE, node))
                 .forEach(this::nodeDeleted);
     }
 
@@ -134,14 +134,16 @@ public final class SingletonLeaseGranter implements DispatchFeature {
         List<String> singletons = heartbeat.getSingletonsList();
         singletons.stream()
                 .limit(MAX_SINGLETONS)
-                .filter(id -> belongsTo(resources, id, node))
-                .forEach(id -> {
+                .forEach(id -> context.isolation().run(() -> {
+                    if (!belongsTo(resources, id, node)) {
+                        return;
+                    }
                     if (newLeases && !hasUnverifiedVolume(resources, id)) {
                         answer.addSingletons(id);
                     } else {
                         answer.addRenewals(id);
                     }
-                });
+                }));
     }
 
     /** The worker may not have received the assignment yet that puts such a volume on hold. */
