@@ -2188,6 +2188,10 @@ export interface RemoveTotpRequest {
   code: string;
 }
 
+export interface ReplaceRowRequest {
+  content: string;
+}
+
 export interface Replication {
   nodeName: string;
   everyMinutes: number;
@@ -2280,6 +2284,11 @@ export interface RouteList {
   items: Route[];
   continue?: string;
   revision: number;
+  incomplete?: boolean;
+}
+
+export interface RowContent {
+  content: string;
 }
 
 export interface RunCommandRequest {
@@ -2702,6 +2711,19 @@ export interface Traffic {
     downBytes: number;
     usedBytes: number;
   }[];
+}
+
+export interface UnreadableRow {
+  key: string;
+  name?: string;
+  why: string;
+}
+
+export interface UnreadableRowList {
+  items: UnreadableRow[];
+  continue?: string;
+  revision: number;
+  incomplete?: boolean;
 }
 
 export interface UpdateAdminRequest {
@@ -3702,6 +3724,14 @@ export interface Paths {
       answer: Cluster;
     };
     DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
+  "unreadable-rows": {
+    GET: { query: { filter?: string; sort?: string }; answer: UnreadableRowList };
+  };
+  "unreadable-rows/{row}": {
+    GET: { answer: RowContent };
+    PUT: { body: ReplaceRowRequest; answer: undefined };
+    DELETE: { query: { destroyData?: boolean }; answer: undefined };
   };
   "upgrade": {
     GET: { answer: Upgrade };
@@ -4811,6 +4841,7 @@ export interface Requests {
   StartBackupRequest: StartBackupRequest;
   StartRotationRequest: StartRotationRequest;
   SetAcmeServerRequest: SetAcmeServerRequest;
+  ReplaceRowRequest: ReplaceRowRequest;
   UpgradeRequest: UpgradeRequest;
   CreateSessionRequest: CreateSessionRequest;
   ChangePasswordRequest: ChangePasswordRequest;
@@ -6308,6 +6339,9 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "email": {"type":"string","description":"Where the service sends notices."},
     "agree": {"type":"boolean","description":"Must be true, to accept the service's terms."},
+  },
+  ReplaceRowRequest: {
+    "content": {"type":"string","required":true,"description":"The row's new JSON, as text."},
   },
   UpgradeRequest: {
     "source": {

@@ -45,6 +45,7 @@ import dev.covey.master.cluster.operations.ConfirmationEndpoints;
 import dev.covey.master.cluster.operations.OperationEndpoints;
 import dev.covey.master.cluster.packages.PrepareNodeEndpoint;
 import dev.covey.master.cluster.recovery.EpochEndpoint;
+import dev.covey.master.cluster.repair.RepairEndpoints;
 import dev.covey.master.cluster.settings.ClusterEndpoints;
 import dev.covey.master.cluster.settings.FleetEndpoints;
 import dev.covey.master.cluster.status.OverviewEndpoints;
@@ -171,6 +172,7 @@ final class CoreEndpoints {
         var backups = new BackupLister(new BackupTargetResolver(machine.clock()), seals);
         api.add(new BackupEndpoints(executor, backups, seals, ids).endpoints());
         api.add(new CertificateEndpoints(executor, seals, trust.authorities(), machine.time(), ids).endpoints());
+        api.add(new RepairEndpoints(executor).endpoints());
         api.add(new UpgradeEndpoints(
                         executor,
                         new NodeUpgradeClient(api.broker()),

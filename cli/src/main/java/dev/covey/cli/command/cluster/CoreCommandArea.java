@@ -28,7 +28,7 @@ public final class CoreCommandArea implements CommandArea {
         }
 
         registry.listIn(HelpSection.CLUSTER, "status nodes masters links top events cluster node master join-info");
-        registry.listIn(HelpSection.CLUSTER, "quorum standby address firewall time upgrade");
+        registry.listIn(HelpSection.CLUSTER, "quorum standby address firewall time upgrade repair");
         registry.group("node", () -> new NodeCommands(clock));
         registry.hook("node drain", () -> new DrainWaiter(clock));
         registry.hook("node maintenance", () -> new DrainWaiter(clock));
@@ -38,6 +38,7 @@ public final class CoreCommandArea implements CommandArea {
         registry.group("address", () -> new AddressCommands());
         registry.group("firewall", () -> new FirewallCommands());
         registry.group("time", () -> new TimeCommands());
+        registry.group("repair", () -> new RepairCommands());
         registry.command("upgrade", () -> new UpgradeCommands(clock));
 
         registry.listIn(HelpSection.ADMINISTRATION, "apply export import config admin oidc token audit syslog");

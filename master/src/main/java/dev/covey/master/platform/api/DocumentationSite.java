@@ -80,6 +80,8 @@ public final class DocumentationSite {
                             case "quota" -> "docs/store.md#capacity";
                             case "no_backup_place" -> "docs/backups.md#save-the-cluster-every-day";
                             case "firewall_changed" -> "docs/firewall.md#change-the-rules";
+                            case "unreadable_row" -> "docs/troubleshooting.md#a-stored-row-is-unreadable";
+                            case "feature_level" -> "docs/upgrading.md#enable-the-new-features";
                             case "upgrade_refused" -> "docs/upgrading.md#when-it-goes-wrong";
                             case "no_acme", "acme_failed" -> "docs/servers.md#get-a-certificate-that-apps-trust";
                             case "no_mail", "mail_failed" -> "docs/servers.md#get-codes-and-alarms-by-mail";

@@ -43,6 +43,8 @@ final class ApiCollectionsTest {
             "A summary of other resources.",
             SELF + "/nodes/{node}/claims",
             "Derived from other resources.",
+            SELF + "/unreadable-rows",
+            "Faults that the active master has met.",
             SELF + "/metrics",
             "The active master holds them in memory.");
 
