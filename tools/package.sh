@@ -2,6 +2,10 @@
 # Makes what people install: a tarball with its own Java runtime, and a .deb of the same files.
 # Both are the same bytes whoever builds them from the same sources with the same tools.
 
+# Where releases are published, in the layout of GitHub's: download/vVERSION/FILE, and
+# latest/download/FILE for the newest one. It stays empty until that place exists.
+release_url=''
+
 # The version in the parent pom, as Debian orders it: a snapshot comes before its release.
 package_version() {
     sed -n 's:^  <version>\(.*\)</version>:\1:p' "$root/pom.xml" | sed 's/-SNAPSHOT/~snapshot/'
@@ -40,8 +44,27 @@ dev_package() (
                 "its package is left out. Install pip3, or run ./dev package on an arm64 machine."
         fi
     fi
+    [ -z "$release_url" ] || add_install_script "$out" "$version" || exit 1
     index_release "$out" "$version"
 )
+
+# add_install_script FOLDER VERSION: the script of install_line, with the digests of the tarballs.
+add_install_script() {
+    local arch digest script url=$release_url/download/v$2
+    [[ $url =~ ^https://[A-Za-z0-9._~:/-]+$ ]] || die "$release_url is no plain https URL."
+    script=$(<"$root/node/src/main/resources/dev/covey/node/bundle/install.sh")
+    for arch in amd64 arm64; do
+        digest=$(sha256sum "$1/covey-linux-$arch.tar.gz" 2>/dev/null | cut -c-64)
+        script=${script/@${arch^^}@/$digest}
+    done
+    printf '%s\n' "${script/@URL@/$url}" >"$1/install.sh"
+}
+
+# The line that installs the latest release on a first server; nothing while none is published.
+install_line() {
+    [ -z "$release_url" ] ||
+        echo "curl -fsSL $release_url/latest/download/install.sh | sudo sh -s up --service"
+}
 
 # add_manuals SHARE VERSION: manual pages, completions and Covey's licence, as /usr/share has them.
 add_manuals() {
@@ -78,8 +101,8 @@ add_bill() {
 # the GnuPG key that signs them.
 index_release() (
     cd "$1" && echo "$2" >VERSION || exit 1
-    find . -maxdepth 1 \( -name VERSION -o -name 'covey[-_]*' \) -printf '%P\n' | LC_ALL=C sort |
-        xargs sha256sum | tee SHA256SUMS
+    find . -maxdepth 1 \( -name VERSION -o -name install.sh -o -name 'covey[-_]*' \) \
+        -printf '%P\n' | LC_ALL=C sort | xargs sha256sum | tee SHA256SUMS
     [ -z "${COVEY_SIGNING_KEY:-}" ] || sign_release .
 )
 
@@ -113,8 +136,10 @@ make_deb() (
     trap 'rm -rf "$tree"' EXIT
     mkdir -p "$tree"/{DEBIAN,usr/lib,usr/bin} "$doc" &&
         tar -C "$tree/usr/lib" --no-same-owner -xzf "$1/covey-linux-$2.tar.gz" || exit 1
-    ln -s ../lib/covey/bin/covey "$tree/usr/bin/covey"
-    # Copies: a master packs /usr/lib/covey for new servers, which then get the same tarball.
+    sha256sum <"$1/covey-linux-$2.tar.gz" | cut -c-64 >"$tree/usr/lib/covey/digest"
+    install -m 755 "$from/launcher" "$tree/usr/bin/covey"
+    install -D -m 755 "$from/activate" "$tree/usr/libexec/covey/activate"
+    # Copies: a master packs its own folder for new servers, which then get the same tarball.
     for part in man bash-completion zsh fish; do
         [ ! -d "$shared/$part" ] || cp -r "$shared/$part" "$tree/usr/share"
     done

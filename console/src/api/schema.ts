@@ -6346,7 +6346,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   UpgradeRequest: {
     "source": {
       type: "string",
-      description: "A directory on the active master, a URL, or 'deb URL SUITE COMPONENT'. Defaults to the source of the last upgrade.",
+      description: "A directory on the active master, a URL, 'deb URL SUITE COMPONENT', or 'package' for the Debian package on the active master. Defaults to that package if it is newer, or else to the source of the last upgrade.",
     },
     "version": {"type":"string","description":"Defaults to the newest version of the source."},
     "back": {

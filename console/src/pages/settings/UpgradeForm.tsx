@@ -41,7 +41,7 @@ export function UpgradeForm(props: { source: string; reason: string | undefined 
           name="source"
           label="Source"
           placeholder="https://releases.example.org/covey/latest"
-          hint="A URL, a directory on the active master, or: deb URL SUITE COMPONENT"
+          hint="A URL, a directory on the active master, deb URL SUITE COMPONENT, or the word package for the version that apt has installed"
         />
       </FormFrame>
       {planned === undefined ? null : (

@@ -95,6 +95,30 @@ final class InstallTest {
     }
 
     @Test
+    void aNodeKeepsItsVersionUnlessItLeavesItsCluster() throws IOException {
+        install(script("one"), "status");
+        Files.writeString(work.resolve("node.json"), "{}");
+        places.put("COVEY_DATA_DIR", work.toString());
+        String newer = script("two");
+
+        BashRunner.Result result = install(newer, "up");
+
+        assertThat(result.out()).isEqualTo("one: up\n");
+        assertThat(result.err()).contains("covey upgrade");
+        assertThat(install(newer, "join", "--leave-current").out()).startsWith("two:");
+    }
+
+    @Test
+    void theReadmeHasTheInstallLineExactlyIfReleasesArePublished() throws IOException {
+        String line = BashRunner.withTools(BashRunner.ROOT, Map.of(), ". $root/tools/package.sh; install_line")
+                .out();
+
+        assertThat(Files.readAllLines(BashRunner.ROOT.resolve("README.md")))
+                .filteredOn(each -> each.contains("install.sh"))
+                .containsExactlyElementsOf(line.lines().toList());
+    }
+
+    @Test
     void aPackageWithAWrongDigestIsRefused() throws IOException {
         String script = script("one");
         server.put(PACKAGE, new byte[] {1, 2, 3});
@@ -149,7 +173,7 @@ final class InstallTest {
     void aTruncatedScriptDoesNothing() throws IOException {
         String script = script("one");
 
-        install(script.substring(0, script.indexOf("\ninstall_covey\n")), "join", "covey1-abc");
+        install(script.substring(0, script.indexOf("\ninstall_covey ")), "join", "covey1-abc");
 
         assertThat(prefix).doesNotExist();
     }

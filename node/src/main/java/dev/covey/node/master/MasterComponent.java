@@ -445,7 +445,8 @@ public final class MasterComponent implements MemberComponent {
 
     @Override
     public List<String> warnings() {
-        return Stream.concat(api.warnings().stream(), context.images().warnings().stream())
+        return Stream.of(api.warnings(), context.images().warnings(), SignedReleases.warnings())
+                .flatMap(List::stream)
                 .toList();
     }
 

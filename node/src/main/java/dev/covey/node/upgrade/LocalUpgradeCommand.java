@@ -33,7 +33,10 @@ public final class LocalUpgradeCommand implements Runnable {
     @Mixin
     GlobalOptions connection = new GlobalOptions();
 
-    @Option(names = "--from", paramLabel = "SOURCE", description = "Directory, URL, or 'deb URL SUITE COMPONENT'.")
+    @Option(
+            names = "--from",
+            paramLabel = "SOURCE",
+            description = "Directory, URL, 'deb URL SUITE COMPONENT', or 'package'.")
     @Nullable
     String source;
 

@@ -26,7 +26,8 @@ final class ReleaseFiles {
         FieldChecks.require(
                 directory || source.matches("https?://[A-Za-z0-9.:\\[\\]-]+(/[\\w.~+%:/-]*)?"),
                 "source",
-                "must be an absolute path, an http(s) URL without login or query, or 'deb URL SUITE" + " COMPONENT'.");
+                "must be 'package', an absolute path, an http(s) URL without login or query, or 'deb URL SUITE"
+                        + " COMPONENT'.");
         String url = directory ? Path.of(source).toUri().toString() : source;
         return URI.create(url.endsWith("/") ? url : url + "/");
     }

@@ -8,6 +8,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.program.BuildVersion;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -31,6 +32,9 @@ import java.util.regex.Pattern;
 public final class SignedReleases implements ReleaseRepository {
     /** The trusted keys. The API cannot change them, so it cannot install unsigned code. */
     static final Path KEYRING = Path.of("/etc/covey/release-keys.gpg");
+
+    /** Written by the package's postinst script. A node's service cannot write below {@code /usr}. */
+    private static final Path PACKAGED = Path.of("/usr/lib/covey/cache/release");
 
     static final List<String> ARCHITECTURES = List.of("amd64", "arm64");
     static final long MAX_PACKAGE_BYTES = 1L << 30;
@@ -59,7 +63,7 @@ public final class SignedReleases implements ReleaseRepository {
         try {
             List<Release> offered = source.startsWith("deb ")
                     ? new AptRepository(files, keyring, clock).releases(source)
-                    : List.of(inFolder(ReleaseFiles.folder(source)));
+                    : List.of(source.equals(PACKAGE) ? packaged() : inFolder(ReleaseFiles.folder(source)));
             return offered.stream()
                     .filter(release -> version.map(release.version()::equals).orElse(true))
                     .max(Comparator.comparing(Release::version))
@@ -70,9 +74,49 @@ public final class SignedReleases implements ReleaseRepository {
         }
     }
 
+    @Override
+    public Optional<ReleaseVersion> packagedVersion() {
+        return deliveredVersion();
+    }
+
+    /** Returns a master's warning about a newer package, because nobody reads the output of an unattended upgrade. */
+    public static List<String> warnings() {
+        return deliveredVersion()
+                .filter(delivered -> ReleaseVersion.parse(BuildVersion.text())
+                        .filter(own -> own.isBefore(delivered))
+                        .isPresent())
+                .map(delivered -> "apt has delivered Covey %s. Run 'covey upgrade' to start it.".formatted(delivered))
+                .stream()
+                .toList();
+    }
+
+    private static Optional<ReleaseVersion> deliveredVersion() {
+        Path file = PACKAGED.resolve("VERSION");
+        try {
+            return Files.exists(file)
+                    ? ReleaseVersion.parse(Files.readString(file).strip())
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty(); // dpkg is replacing it
+        }
+    }
+
+    private Release packaged() throws IOException {
+        Path sums = PACKAGED.resolve("SHA256SUMS");
+        if (!Files.exists(sums)) {
+            throw new IOException(
+                    "apt has delivered no update to this machine. Install a newer package on all masters");
+        }
+        return listedIn(Files.readAllBytes(sums), PACKAGED.toUri());
+    }
+
     private Release inFolder(URI folder) throws IOException {
         byte[] sums = files.read(folder.resolve("SHA256SUMS"));
         keyring.verify(sums, files.read(folder.resolve("SHA256SUMS.gpg")));
+        return listedIn(sums, folder);
+    }
+
+    private Release listedIn(byte[] sums, URI folder) throws IOException {
         Map<String, Artifact> packages = new TreeMap<>();
         for (String architecture : ARCHITECTURES) {
             String name = "covey-linux-" + architecture + ".tar.gz";

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs Covey from one of a cluster's masters, then runs `covey` with the arguments given.
+# Installs Covey from a release or from a master, then runs `covey` with the arguments given.
 # Usage: sh install.sh [ARGUMENT...]; for example: echo covey1-... | sh install.sh join -
 # The package is trusted by its digest, which stands here: trust this script, and you trust it.
 # COVEY_PREFIX (/opt) and COVEY_BIN (/usr/local/bin) name other places. COVEY_WARM=no leaves out
@@ -25,6 +25,11 @@ install_covey() {
     url=${folder%%\?*}/covey-linux-$machine.tar.gz
     home=$prefix/covey-$(echo "$digest" | cut -c1-16)
     had=$(readlink "$prefix/covey" || true)
+    if [ -n "$had" ] && [ "$had" != "$home" ] && keeps_node "$@"; then
+        echo "covey: this machine has a node, which keeps its version." \
+            "To change that, run 'covey upgrade' on a master." >&2
+        return
+    fi
     if [ ! -e "$home/.complete" ]; then
         work=$(mktemp -d "$prefix/.covey-install-XXXXXX")
         trap 'rm -rf "$work"' EXIT INT TERM HUP
@@ -34,7 +39,7 @@ install_covey() {
         found=$(sha256sum "$work/package.tar.gz" | cut -d' ' -f1)
         [ "$found" = "$digest" ] ||
             fail "The SHA-256 of $url is $found, not $digest. Nothing was installed." \
-                "Take the command from the console again."
+                "Get this script again, and retry."
         tar -C "$work" -xzf "$work/package.tar.gz"
         said=$("$work/covey/runtime/bin/java" -version 2>&1) ||
             fail "The program does not start on this machine: $said"
@@ -56,12 +61,19 @@ install_covey() {
     remove_old
 }
 
+# Whether a node would start another version without the checks of an upgrade.
+keeps_node() {
+    case " $* " in *' --leave-current '*) return 1 ;; esac
+    [ -e "$(data_directory "$@")/node.json" ] ||
+        grep -qsa "$had/lib/covey[.]jar" /proc/[0-9]*/cmdline
+}
+
 check_machine() {
     [ "$(uname -s)" = Linux ] || fail "Covey runs on Linux, not on $(uname -s)."
     case "$(uname -m)" in
         x86_64) machine=amd64 digest=$digest_amd64 ;;
         aarch64) machine=arm64 digest=$digest_arm64 ;;
-        *) machine=$(uname -m) digest='' ;;
+        *) fail "Covey runs on amd64 and arm64, not on $(uname -m)." ;;
     esac
     [ -n "$digest" ] ||
         fail "This master has no package for $machine." \
@@ -77,10 +89,10 @@ check_machine() {
         fail "Covey needs 600 MB under $prefix, and $free MB are free. Free some."
 }
 
-# The master's certificate is its cluster's own, unknown here; the digest is what is checked.
+# A master's certificate is its cluster's own, unknown here; the digest is what is checked.
 download() {
     if command -v curl >/dev/null; then
-        curl -fsS --insecure --connect-timeout 15 --max-time 1800 --retry 2 -o "$2" "$1"
+        curl -fsSL --insecure --connect-timeout 15 --max-time 1800 --retry 2 -o "$2" "$1"
     elif command -v wget >/dev/null; then
         wget -q --no-check-certificate --timeout=30 --tries=3 -O "$2" "$1"
     else
@@ -125,7 +137,7 @@ run_covey() {
     return $result
 }
 
-install_covey
+install_covey "$@"
 [ $# -eq 0 ] || {
     run_covey "$@"
     exit

@@ -12,6 +12,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -39,8 +40,8 @@ public final class UpgradeCommands implements Runnable {
     @Option(
             names = "--from",
             paramLabel = "SOURCE",
-            description = "Directory on the active master, URL, or 'deb URL SUITE COMPONENT'. Defaults to"
-                    + " the last upgrade's source.")
+            description = "Directory on the active master, URL, 'deb URL SUITE COMPONENT', or 'package' for"
+                    + " the installed .deb. Defaults to a newer package, or else to the last upgrade's source.")
     @Nullable
     String source;
 
@@ -116,9 +117,28 @@ public final class UpgradeCommands implements Runnable {
             follower.tolerateRestarts(timeout.plusMinutes(3));
             follower.await(connection, connection.client().post(UPGRADE, request.version(target)), clock);
             if (follower.waitOptions.wait) {
+                requireReadableRows(target);
                 output.note(
                         "Done. " + levelText(Api.Upgrade.of(connection.client().get(UPGRADE))));
             }
+        }
+    }
+
+    /** A node can be healthy although its version cannot read every row. */
+    private void requireReadableRows(String target) {
+        int unreadable;
+        try {
+            unreadable = Api.ResourceList.of(connection.client().get(ApiRequests.of(RepairCommands.ROWS)))
+                    .itemsJson()
+                    .size();
+        } catch (CliException e) {
+            return; // the token may cover only upgrades, and the alarm remains
+        }
+        if (unreadable > 0) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "The nodes run Covey %s, but the active master cannot read %s. See 'covey repair list', or return to the other version."
+                            .formatted(target, PluralForms.count(unreadable, "stored row")));
         }
     }
 

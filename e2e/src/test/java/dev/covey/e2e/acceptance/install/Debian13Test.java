@@ -107,9 +107,9 @@ final class Debian13Test {
             }
             neighbour.run(
                     Debian13Machine.BOUND,
-                    "cd /root/packages && dpkg -i %s && tar -cf caches.tar -C /usr/lib/covey cache".formatted(file));
+                    "cd /root/packages && dpkg -i %s && tar -cf caches.tar -C /opt/covey/ cache".formatted(file));
             String output = show("export COVEY_WARM=no; " + script);
-            vm.run("curl -fs 10.77.0.20:8000/caches.tar | tar -x -C /usr/lib/covey");
+            vm.run("curl -fs 10.77.0.20:8000/caches.tar | tar -x -C /opt/covey/");
             return output;
         }
 
@@ -275,7 +275,7 @@ final class Debian13Test {
 
     @Test
     @Order(6)
-    void aptUpgradeRestartsTheAgentAndNoContainer() {
+    void aptUpgradeRestartsNothing() {
         Lab lab = CLUSTER.get();
         String containers = "podman ps --format '{{.Names}} {{.StartedAt}}' | sort";
         String before = lab.vm.run(containers);
@@ -288,11 +288,9 @@ final class Debian13Test {
         lab.vm.run(
                 "systemctl start nftables; echo 'deb [trusted=yes] http://10.77.0.20:8000 ./' >/etc/apt/sources.list.d/covey.list");
 
-        assertThat(lab.install(
-                        newer,
-                        "apt-get update -qq 2>/dev/null; apt-get upgrade -qq 2>&1"
-                                + " && apt-get install -qq --reinstall nftables 2>&1"))
-                .contains("Setting up covey (0.1.1)", "restarting covey.service");
+        assertThat(lab.show("apt-get update -qq 2>/dev/null; apt-get upgrade -qq 2>&1"
+                        + " && apt-get install -qq --reinstall nftables 2>&1"))
+                .contains("Setting up covey (0.1.1)", "keeps running");
 
         lab.awaitNetwork();
         assertThat(lab.vm.run(containers)).isEqualTo(before);

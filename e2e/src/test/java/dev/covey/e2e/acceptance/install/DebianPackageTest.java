@@ -55,14 +55,16 @@ final class DebianPackageTest {
 
     @Test
     @Order(2)
-    void anUpgradeRestartsTheAgentButNotXray() {
+    void anUpgradeOfThePackageLeavesTheNodeAndItsFilesAlone() {
         LabHost worker = CLUSTER.get().host();
         String agent = worker.run(AGENT);
-        String xray = worker.run("pgrep -x xray");
 
-        assertThat(worker.run(BOUND, CLUSTER.get().install())).contains("restarting covey.service");
-        until("a new agent is ready", () -> !worker.run(AGENT).equals(agent));
-        assertThat(worker.run("pgrep -x xray")).contains(xray);
+        assertThat(worker.run(BOUND, CLUSTER.get().install())).contains("keeps running");
+
+        assertThat(worker.run(AGENT)).isEqualTo(agent);
+        assertThat(worker.run("ls -l /proc/%s/{exe,fd} | grep -E 'java|[.]jar'".formatted(agent.strip())))
+                .contains("/opt/covey-")
+                .doesNotContain("(deleted)");
     }
 
     @Test
@@ -80,7 +82,7 @@ final class DebianPackageTest {
     void aPurgeRemovesTheDataOfAWorker() {
         LabHost worker = CLUSTER.get().host();
         worker.run(BOUND, "dpkg --purge covey");
-        assertThat(worker.run("ls /var/lib /usr/lib | grep covey; :")).isEmpty();
+        assertThat(worker.run("ls /var/lib /usr/lib /opt | grep covey; :")).isEmpty();
     }
 
     private static Worker start(TestMachines machines) {

@@ -59,7 +59,7 @@ final class PackagedTest {
 
         String before = host.run(OURS);
         host.run(SOON, "dpkg -i /srv/made/covey_*.deb");
-        assertThat(host.run("ls /usr/lib/covey/cache").split("\n"))
+        assertThat(host.run("ls /opt/covey/cache").split("\n"))
                 .containsExactlyInAnyOrder("cli.aot", "server.aot", "worker.aot");
         runs("covey ", "/srv/second");
         host.run(SOON, "dpkg --remove covey");

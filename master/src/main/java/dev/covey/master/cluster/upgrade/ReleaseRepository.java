@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** Finds and downloads signed releases of Covey. Thread-safe; blocks; fails with a {@code ProblemException}. */
 public interface ReleaseRepository {
+
+    /** The source that stands for the Debian package on this machine, which root has installed and needs no key. */
+    String PACKAGE = "package";
     /**
      * A release whose signature has been verified.
      *
@@ -26,9 +29,14 @@ public interface ReleaseRepository {
     /**
      * Returns the given version, or else the newest one, of a source.
      *
-     * @param source a directory, a URL, or {@code deb URL SUITE COMPONENT}
+     * @param source {@link #PACKAGE}, a directory, a URL, or {@code deb URL SUITE COMPONENT}
      */
     Release find(String source, Optional<ReleaseVersion> version);
+
+    /** Returns the version that the source {@link #PACKAGE} offers, if it offers one. */
+    default Optional<ReleaseVersion> packagedVersion() {
+        return Optional.empty();
+    }
 
     /** Downloads a package into {@link #downloads}, unless it is there, and verifies its digest. */
     Path download(Artifact artifact);

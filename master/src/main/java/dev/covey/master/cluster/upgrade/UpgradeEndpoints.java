@@ -99,7 +99,7 @@ public record UpgradeEndpoints(
                 .filter(latest -> latest.number() > level.number())
                 .map(latest -> new NextFeatureLevel(
                         latest.number(), latest.minVersion().toString(), latest.features(), state.outdated()));
-        Optional<String> source = call.authenticatedCaller().flatMap(_ -> state.source());
+        Optional<String> source = call.authenticatedCaller().flatMap(_ -> defaultSource(Optional.empty(), state));
         return result.mark(ApiResponse.json(new UpgradeView(
                 items,
                 level.number(),
@@ -112,12 +112,13 @@ public record UpgradeEndpoints(
     private UpgradePlanner planner(ApiCall call) {
         UpgradeRequest request = call.body(UpgradeRequest.class);
         UpgradeState state = new UpgradeState(executor.reading(call).resources());
-        Optional<String> source =
-                request.goesBack() ? request.source() : request.source().or(state::source);
+        Optional<String> source = request.goesBack()
+                ? request.source()
+                : request.source().or(() -> defaultSource(request.version(), state));
         FieldChecks.require(
                 request.goesBack() || source.isPresent(),
                 "source",
-                "is required: a directory, a URL or an apt repository.");
+                "is required: a directory, a URL or an apt repository. Or install a newer package on all masters.");
         var release = source.map(text -> releases.find(text, request.version().flatMap(ReleaseVersion::parse)));
         List<String> ready = state.nodes().stream()
                 .filter(node -> UpgradeState.state(node) == NodeStatus.State.READY)
@@ -125,6 +126,22 @@ public record UpgradeEndpoints(
                 .toList();
         Map<String, UpgradeReport> reports = nodes.survey(ready);
         return new UpgradePlanner(request, state, executor.live().quorum().view(), reports, release, workloads);
+    }
+
+    /** A package that apt has delivered comes first, unless all nodes have it or one is already past it. */
+    private Optional<String> defaultSource(Optional<String> version, UpgradeState state) {
+        List<ReleaseVersion> running = state.nodes().stream()
+                .flatMap(node -> ReleaseVersion.parse(state.version(node)).stream())
+                .toList();
+        return releases.packagedVersion()
+                .filter(packaged -> version.flatMap(ReleaseVersion::parse)
+                        .map(packaged::equals)
+                        .orElse(true))
+                .filter(packaged -> running.stream().noneMatch(packaged::isBefore))
+                .filter(packaged ->
+                        state.source().isEmpty() || !running.stream().allMatch(packaged::equals))
+                .map(_ -> ReleaseRepository.PACKAGE)
+                .or(state::source);
     }
 
     private ApiResponse start(ApiCall call) {
@@ -149,7 +166,7 @@ public record UpgradeEndpoints(
      *
      * @param items The nodes, in the order of an upgrade.
      * @param minVersion The oldest version that the feature level allows.
-     * @param source The source of the last upgrade.
+     * @param source The source that an upgrade takes by default.
      * @param operation The id of the running upgrade.
      */
     record UpgradeView(

@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * The request to plan or start an upgrade.
  *
- * @param source A directory on the active master, a URL, or 'deb URL SUITE COMPONENT'. Defaults to the source of the
- *     last upgrade.
+ * @param source A directory on the active master, a URL, 'deb URL SUITE COMPONENT', or 'package' for the Debian package
+ *     on the active master. Defaults to that package if it is newer, or else to the source of the last upgrade.
  * @param version Defaults to the newest version of the source.
  * @param back Go to an older version. Without a source, nodes use the version that they kept.
  * @param nodes Only these nodes.
