@@ -10,6 +10,7 @@ dev_release() {
     case "$*" in
         '' | --twice) ;;
         --sign) sign_again "$out" && return 0 || exit 1 ;;
+        --samples) write_samples && return 0 || exit 1 ;;
         *) die "Unknown option $*. Run ./dev to see the options." ;;
     esac
     check_release_machine
@@ -29,8 +30,28 @@ dev_release() {
     done
     if [ -n "${COVEY_SIGNING_KEY:-}" ]; then sign_again "$out"; else sign_for_trial "$out"; fi ||
         die "Cannot sign the release."
+    # A commit that has its tag is only being built again.
+    [[ $version == *~snapshot || -d compatibility/$version || -n $(git tag --points-at) ]] ||
+        write_samples || exit 1
     say "Covey $version is in $out."
 }
+
+# Writes what later builds must stay compatible with. The samples of a snapshot are those of a
+# release candidate, and the release replaces them.
+write_samples() (
+    local version new=$root/build/samples
+    version=$(package_version | sed 's/~snapshot/-rc/')
+    [ ! -d "compatibility/${version%-rc}" ] || die "The samples of a release never change."
+    [ -z "$(git status --porcelain)" ] || die "Commit your changes first: samples name a commit."
+    say "writing the samples of $version"
+    rm -rf "$new" && mkdir -p "$new" && cp -r compatibility/development/. "$new" &&
+        git rev-parse HEAD >"$new/commit" && gzip -9n <docs/openapi.json >"$new/openapi.json.gz" &&
+        "$(find_buf)" build --exclude-source-info -o "$new/protocol.binpb" &&
+        ./dev test ClusterSamplesTest "-Dcovey.newSamples=$new" && [ -s "$new/node.tar.gz" ] ||
+        die "Cannot write the samples. That needs root, for a cluster with containers."
+    rm -rf compatibility/*-rc && mv "$new" "compatibility/$version" &&
+        say "Commit the folder compatibility/$version."
+)
 
 check_release_machine() {
     local package missing=()

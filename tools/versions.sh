@@ -39,6 +39,10 @@ xray_version=26.3.27
 # actionlint checks the workflows in .github.
 actionlint_version=v1.7.12
 
+# buf and oasdiff find the changes that break the protocol and the API of the last release.
+buf_version=1.75.0
+oasdiff_version=v1.39.0
+
 # gofakes3, for tests only: a server that speaks S3.
 gofakes3_version=v1.2.0
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The compiled classes of all modules that ship, without tests and without generated code. */
-final class CompiledClasses {
+public final class CompiledClasses {
     /** Packages that protoc writes, from the options of our own protocol files. */
     private static final List<String> GENERATED = RepositoryFiles.files(".proto").stream()
             .map(RepositoryFiles::text)
@@ -28,7 +28,7 @@ final class CompiledClasses {
     private CompiledClasses() {}
 
     /** Classes that somebody wrote. */
-    static Stream<JavaClass> written() {
+    public static Stream<JavaClass> written() {
         return ALL.stream()
                 .filter(type -> !GENERATED.contains(type.getPackageName())
                         && !type.getPackageName().equals("dev.covey.cli.api"));

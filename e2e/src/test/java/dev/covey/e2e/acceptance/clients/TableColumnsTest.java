@@ -7,6 +7,7 @@ import dev.covey.e2e.acceptance.PrintedTable;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.acceptance.VpnSubscriber;
 import dev.covey.e2e.acceptance.VpnTestCluster;
+import dev.covey.e2e.acceptance.install.ClusterSamplesTest;
 import dev.covey.e2e.acceptance.install.UpgradeTest;
 import dev.covey.e2e.acceptance.masters.QuorumRecoveryTest;
 import dev.covey.e2e.acceptance.masters.StandbyTest;
@@ -92,10 +93,16 @@ final class TableColumnsTest {
 
     /** The tables that need a cluster in another state, by their headings, with the test that checks them. */
     private static final Map<String, Class<?>> ELSEWHERE = Map.of(
-            "NAME,STATE,ZONE,ENTRIES BEHIND,LAST CONTACT MS,ID", StandbyTest.class,
-            "NODE,ROLE,FROM,TO", UpgradeTest.class,
-            "REVISION,WHEN,WHAT,KIND,NAME,BY", QuorumRecoveryTest.class,
-            "MASTER,ANSWERS,REVISION,LAST CHANGE,NO QUORUM FOR,PLAN", QuorumRecoveryTest.class);
+            "NAME,STATE,ZONE,ENTRIES BEHIND,LAST CONTACT MS,ID",
+            StandbyTest.class,
+            "NODE,ROLE,FROM,TO",
+            UpgradeTest.class,
+            "ROW,NAME,WHY",
+            ClusterSamplesTest.class,
+            "REVISION,WHEN,WHAT,KIND,NAME,BY",
+            QuorumRecoveryTest.class,
+            "MASTER,ANSWERS,REVISION,LAST CHANGE,NO QUORUM FOR,PLAN",
+            QuorumRecoveryTest.class);
 
     @Test
     void noColumnIsAlwaysEmpty() {

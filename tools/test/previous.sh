@@ -1,0 +1,47 @@
+# shellcheck shell=bash
+# What the tests compare this build with. Expects $root, $classes and the functions of build.sh.
+
+# Prints the installation of the newest release in compatibility/. It is built from its commit with
+# that commit's own scripts, once.
+previous_release() (
+    local commit home source
+    commit=$(cat "$(printf '%s\n' "$root"/compatibility/*/commit | sort -V | tail -n 1)") || exit 1
+    home=$(cache_dir)/release-$commit source=$root/build/previous-release
+    [ -x "$home/runtime/bin/java" ] && echo "$home" && exit 0
+    git cat-file -e "$commit" 2>/dev/null ||
+        die "The previous release is the commit $commit. Get it with 'git fetch --unshallow'."
+    say "building the previous release from the commit ${commit:0:10} (takes two minutes)"
+    rm -rf "$source" "$home" && mkdir -p "$source" && trap 'rm -rf "$source"' EXIT
+    git archive "$commit" | tar -C "$source" -x || exit 1
+    # Upgrades need neither the console, the documentation nor class caches.
+    rm -r "$source/console" "$source/tools/site"
+    COVEY_WARM=no "$source/covey" --version >&2 && mkdir "$home" &&
+        cp -a "$source"/build/app/current/{bin,lib,share,runtime} "$home" && echo "$home"
+)
+
+# buf's makers publish the program on npm. Building it would take minutes.
+find_buf() {
+    local home node
+    home=$(cache_dir)/buf-$buf_version
+    if [ ! -e "$home/installed" ]; then
+        say "getting buf $buf_version (npm)"
+        node=$(find_node || get_node) && PATH=$node:$PATH npm install --prefix "$home" \
+            --ignore-scripts --no-audit --no-fund "@bufbuild/buf@$buf_version" >/dev/null &&
+            touch "$home/installed" || return 1
+    fi
+    echo "$home"/node_modules/@bufbuild/buf-linux-*/bin/buf
+}
+
+export_previous_release() {
+    local go
+    if [[ $classes == *.BreakingChangesTest* ]]; then
+        go=$(need_go) && COVEY_BUF=$(find_buf) && COVEY_OASDIFF=$(PATH=${go%/*}:$PATH \
+            go_program oasdiff "$oasdiff_version" github.com/oasdiff/oasdiff) ||
+            die "Cannot get buf from npm, or oasdiff from the Go module proxy."
+        export COVEY_BUF COVEY_OASDIFF
+    fi
+    if grep -qE '\.(Upgrade|UpgradeUnderLoad|Chaos)Test$' <<<"$classes"; then
+        COVEY_PREVIOUS_RELEASE=$(previous_release) || die "Cannot build the previous release."
+        export COVEY_PREVIOUS_RELEASE
+    fi
+}
