@@ -8,8 +8,9 @@ all_layers=(static unit conformance scenarios store acceptance console)
 shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/{gates,site}
     "$root"/node/src/main/package/bin/*
     node/src/main/resources/dev/covey/node/{bundle/install,upgrade/unpack}.sh
-    tools/package/{try-package,debian/postinst,debian/prerm,debian/postrm}
+    tools/package/{try-package,debian/{activate,launcher,postinst,prerm,postrm}}
     e2e/src/test/resources/dev/covey/e2e/acceptance/{guests/block-storage,clients/table-data}.sh
+    e2e/src/test/resources/dev/covey/e2e/acceptance/every-kind.sh
     tools/test/{storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
 
 # Maven's arguments to compile the program and its tests and to write down their class paths.
@@ -226,6 +227,7 @@ dev_test() {
     export_guest_images
     wait
     [ -z "$classes" ] || export_go_programs
+    export_previous_release
     [ $heat = no ] || need_heat || excluded_tags+='|heat'
     in_background run_layers
     wait $!

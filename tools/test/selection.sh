@@ -79,6 +79,7 @@ affected_by_path() {
             go/etcd/* | tools/go.sh) echo store conformance OneMachineTest ;;
             */covey-demo | node/src/main/java/*/demo/*) echo DemoTest ;;
             go/xray/*) echo unit/agent ProtocolsTest VpnServiceTest DemoTest ;;
+            compatibility/*) echo ClusterSamplesTest UpgradeTest ;;
             go/fs/*) echo ConfigFilesTest ;;
             tools/gates | tools/GateKeys.java) echo static/compiler GateKeysTest ;;
             console/* | tools/node.sh) echo console ;;
