@@ -31,6 +31,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0 # upgrade tests build the previous release
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.BuiltProgram;
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.ReleaseSamples;
+import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.fixtures.ReleaseSigner;
 import dev.covey.node.fixtures.ShellRunner;
@@ -11,15 +13,30 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
 
-/** Signed releases of the built program, and the commands that install and upgrade them on hosts. */
+/**
+ * Signed packages of the previous release and of this build, and the commands that install and upgrade them on hosts.
+ */
 public final class UpgradeLab {
     static final Duration BOUND = Duration.ofMinutes(12);
 
     /** An edit for hosts with systemd, whose unit hides a checkout under /tmp. */
     public static final String COPY_LIBRARIES = "cp -rL lib copy; rm -r lib; mv copy lib; ";
+
+    private static final ReleaseVersion RELEASED = ReleaseSamples.previous().version();
+
+    /** The version of the previous release. */
+    public static final String PREVIOUS = RELEASED.toString();
+
+    /** The version under which this build is published: the next minor one. */
+    public static final String NEXT = RELEASED.major() + "." + (RELEASED.minor() + 1) + ".0";
+
+    /** A version between the two, for a broken package. */
+    public static final String PATCH = RELEASED.major() + "." + RELEASED.minor() + "." + (RELEASED.patch() + 1);
 
     public final ReleaseSigner signer;
     private final TestMachines machines;
@@ -30,6 +47,18 @@ public final class UpgradeLab {
         this.signer = ReleaseSigner.create(folder);
     }
 
+    /** Returns the installation of the previous release, which was built from its own commit. */
+    public static Path previousRelease() {
+        String home = System.getenv("COVEY_PREVIOUS_RELEASE");
+        Assumptions.assumeTrue(home != null, "needs the previous release, which ./dev test builds");
+        return Path.of(Objects.requireNonNull(home));
+    }
+
+    /** Publishes the previous release, as {@link #release} does with this build. */
+    public Path releasePrevious(String edit) {
+        return publish(previousRelease(), PREVIOUS, edit);
+    }
+
     /**
      * Publishes the built program under a version number. To save time, the package links to Java and the libraries,
      * and cannot pack itself for new servers.
@@ -37,18 +66,24 @@ public final class UpgradeLab {
      * @param edit a shell command that changes the installation in the current directory
      */
     public Path release(String version, String edit) {
+        return publish(BuiltProgram.home(), version, """
+                ln -sf $COVEY_XRAY bin/xray
+                echo "Implementation-Version: $version" >../manifest
+                $java/bin/jar --update --no-compress --file lib/covey.jar --manifest ../manifest
+                """ + edit);
+    }
+
+    private Path publish(Path home, String version, String edit) {
         signer.run("""
                 app='%s' java='%s' version=%s
                 mkdir -p covey/lib covey-$version; cd covey
                 cp -a $app/bin $app/share .; rm bin/covey-bundle
-                ln -s $java runtime; ln -s $app/lib/* lib; ln -sf $COVEY_XRAY bin/xray
+                ln -s $java runtime; ln -s $app/lib/* lib
                 cp --remove-destination $app/lib/covey.jar lib
-                echo "Implementation-Version: $version" >../manifest
-                $java/bin/jar --update --no-compress --file lib/covey.jar --manifest ../manifest
                 %s
                 cd ..; tar -czf covey-$version/covey-linux-$(machine).tar.gz covey; rm -r covey
                 index_release covey-$version $version
-                """.formatted(BuiltProgram.home(), System.getProperty("java.home"), version, edit));
+                """.formatted(home, System.getProperty("java.home"), version, edit));
         return signer.folder()
                 .resolve("covey-%s/covey-linux-%s.tar.gz".formatted(version, PackageBuilder.architecture()));
     }
@@ -149,9 +184,14 @@ public final class UpgradeLab {
                 .findFirst()
                 .orElseThrow();
         for (FencedCodeBlock.Shown shown : block.shown()) {
-            String output = run(host, shown.command());
-            shown.answer().forEach(line -> assertThat(output).containsPattern(FencedCodeBlock.shape(line)));
+            String output = run(host, withVersions(shown.command()));
+            shown.answer()
+                    .forEach(line -> assertThat(output).containsPattern(FencedCodeBlock.shape(withVersions(line))));
         }
+    }
+
+    private static String withVersions(String documented) {
+        return documented.replace("0.2.0", NEXT).replace("0.1.0", PREVIOUS);
     }
 
     private String logs() {

@@ -56,10 +56,12 @@ final class ChaosCluster {
     final Set<LabHost> disturbed = ConcurrentHashMap.newKeySet();
 
     private final Path folder;
+    private final boolean mayUpgrade;
     private @Nullable UpgradeLab releases;
 
     /** Boots the hosts. The folder is for temporary files. */
-    ChaosCluster(TestMachines machines, Path folder) {
+    ChaosCluster(TestMachines machines, Path folder, boolean mayUpgrade) {
+        this.mayUpgrade = mayUpgrade;
         this.machines = machines;
         this.folder = folder;
         masters = List.of(host("m1", 1), host("m2", 2), host("m3", 3));
@@ -85,7 +87,14 @@ final class ChaosCluster {
     }
 
     void start() {
-        machines.covey(masters.getFirst(), "create lab --no-worker --service --node-name m1 --zone a");
+        String create = "create lab --no-worker --service --node-name m1 --zone a";
+        if (mayUpgrade) {
+            // Only a cluster with the previous release's feature level can go back to that release.
+            masters.getFirst().run(BOUND, UpgradeLab.previousRelease() + "/bin/covey " + create);
+            machines.covey(masters.getFirst(), "up --service");
+        } else {
+            machines.covey(masters.getFirst(), create);
+        }
         // A swap makes it a worker, and it must get no work then either.
         covey("node update m1 --purposes vpn");
         joinAll(nodes.subList(1, nodes.size()));
@@ -214,13 +223,15 @@ final class ChaosCluster {
                 .toList();
     }
 
-    /** Puts a signed release of this build with the version 0.2.0 into {@code /srv} on all masters. */
+    /** Puts signed packages of the previous release and of this build into {@code /srv} on all masters. */
     synchronized void offerRelease() {
         if (releases == null) {
             releases = new UpgradeLab(machines, folder);
             String copy = BuiltProgram.home().startsWith("/tmp") ? UpgradeLab.COPY_LIBRARIES : "";
             // Five nodes would each spend a minute on their class caches.
-            releases.release("0.2.0", copy + "echo '#!/bin/sh' >bin/covey-warm");
+            String edit = copy + "echo '#!/bin/sh' >bin/covey-warm";
+            releases.releasePrevious(edit);
+            releases.release(UpgradeLab.NEXT, edit);
         }
         masters.forEach(releases::offerReleases);
         masters.forEach(host -> host.run("sync -f /"));

@@ -38,7 +38,9 @@ final class ChaosTest {
         System.out.println("seed " + seed);
         List<String> findings = new ArrayList<>();
         TestMachines.play(machines -> {
-            ChaosCluster cluster = new ChaosCluster(machines, folder);
+            boolean mayUpgrade = Integer.getInteger("covey.minutes") != null
+                    || System.getProperty("covey.steps", SHORT_RUN).contains("upgrade");
+            ChaosCluster cluster = new ChaosCluster(machines, folder, mayUpgrade);
             ChaosRun run = new ChaosRun(cluster);
             findings.addAll(run.play(rounds));
             if (!findings.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.covey.e2e.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.UpgradeLab;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
@@ -21,7 +22,7 @@ final class OperationSteps {
             ChaosStep.of("rotate-ca", StepKind.MAINTENANCE, step -> step.cluster.coveySlowly("cert rotate --ca")),
             ChaosStep.of("upgrade", StepKind.MAINTENANCE, OperationSteps::upgrade)
                     .after(step -> step.cluster.offerRelease())
-                    .undoneBy(OperationSteps::rollBack),
+                    .undoneBy(step -> changeVersion(step.cluster, UpgradeLab.NEXT, "")),
             ChaosStep.of("migrate", StepKind.EVACUATION, OperationSteps::migrate, "singleton", "vm"),
             ChaosStep.of("drain", StepKind.EVACUATION, step -> drain(step.cluster, step.target()), "holder", "w1", "w2")
                     .undoneBy(step ->
@@ -83,23 +84,22 @@ final class OperationSteps {
         step.cluster.coveySlowly("cert rotate --database");
     }
 
+    /** Goes back to the previous release. Undoing the step upgrades again, so that later steps test this build. */
     private static void upgrade(StepContext step) {
-        step.cluster.coveySlowly("upgrade --from /srv/covey-0.2.0");
-        step.cluster.await(
-                "all nodes are upgraded",
-                () -> assertThat(versions(step.cluster)).containsOnly("0.2.0"));
+        if (versions(step.cluster).contains(UpgradeLab.PREVIOUS)) {
+            // This build has the number of its own release candidate, so it needs a higher one first.
+            changeVersion(step.cluster, UpgradeLab.NEXT, "");
+        }
+        changeVersion(step.cluster, UpgradeLab.PREVIOUS, " --back");
     }
 
-    private static void rollBack(StepContext step) {
-        ChaosCluster cluster = step.cluster;
+    private static void changeVersion(ChaosCluster cluster, String version, String options) {
         cluster.await(
                 "all nodes are ready",
                 () -> assertThat(cluster.nodes).extracting(cluster::stateOf).containsOnly("Ready"));
-        if (versions(cluster).contains("0.2.0")) {
-            cluster.coveySlowly("upgrade --back");
-        }
+        cluster.coveySlowly("upgrade --from /srv/covey-" + version + options);
         cluster.await(
-                "all nodes are rolled back", () -> assertThat(versions(cluster)).doesNotContain("0.2.0"));
+                "all nodes run " + version, () -> assertThat(versions(cluster)).containsOnly(version));
     }
 
     private static List<String> versions(ChaosCluster cluster) {

@@ -1,5 +1,8 @@
 package dev.covey.e2e.acceptance.install;
 
+import static dev.covey.e2e.acceptance.UpgradeLab.NEXT;
+import static dev.covey.e2e.acceptance.UpgradeLab.PATCH;
+import static dev.covey.e2e.acceptance.UpgradeLab.PREVIOUS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.acceptance.ClassCluster;
@@ -18,7 +21,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster upgrades itself to copies of the built program that have other version numbers. */
+/** A cluster of the previous release upgrades itself to this build, and goes back. */
 @Tag("acceptance")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 public final class UpgradeTest {
@@ -57,10 +60,10 @@ public final class UpgradeTest {
     void aBrokenReleaseRollsBack() {
         UpgradeLab lab = CLUSTER.get().lab();
         LabHost a = CLUSTER.get().a();
-        assertThat(lab.refused(a, "covey upgrade --from /srv/covey-0.1.1 --node-timeout 10s"))
-                .contains("so the node returned to 0.1.0")
+        assertThat(lab.refused(a, "covey upgrade --from /srv/covey-" + PATCH + " --node-timeout 10s"))
+                .contains("so the node returned to " + PREVIOUS)
                 .containsOnlyOnce("restarting");
-        lab.awaitVersions("0.1.0", "0.1.0", "0.1.0");
+        lab.awaitVersions(PREVIOUS, PREVIOUS, PREVIOUS);
         lab.awaitThreeVotes();
     }
 
@@ -70,9 +73,9 @@ public final class UpgradeTest {
         UpgradeLab lab = CLUSTER.get().lab();
         LabHost a = CLUSTER.get().a();
         LabHost c = CLUSTER.get().c();
-        PrintedTable.assertFilled(lab.run(a, "covey upgrade --from /srv/covey-0.1.1 --plan"));
+        PrintedTable.assertFilled(lab.run(a, "covey upgrade --from /srv/covey-" + PATCH + " --plan"));
         lab.runDocumented(a, "--plan");
-        lab.awaitVersions("0.2.0", "0.2.0", "0.2.0");
+        lab.awaitVersions(NEXT, NEXT, NEXT);
         assertThat(TestMachines.asked(a, "operations").toString()).contains("taken over");
         assertThat(c.run("ls -d /opt/covey-*").lines()).as("kept versions").hasSize(2);
     }
@@ -83,7 +86,7 @@ public final class UpgradeTest {
         UpgradeLab lab = CLUSTER.get().lab();
         LabHost a = CLUSTER.get().a();
         lab.run(a, "covey upgrade --back --node c");
-        lab.awaitVersions("0.2.0", "0.2.0", "0.1.0");
+        lab.awaitVersions(NEXT, NEXT, PREVIOUS);
     }
 
     @Test
@@ -103,9 +106,9 @@ public final class UpgradeTest {
 
     private static Masters threeMasters(TestMachines machines) {
         UpgradeLab lab = new UpgradeLab(machines, releases);
-        Path first = lab.release("0.1.0", "");
-        lab.release("0.1.1", BREAK_SERVER);
-        lab.release("0.2.0", "");
+        Path first = lab.releasePrevious("");
+        lab.release(PATCH, BREAK_SERVER);
+        lab.release(NEXT, "");
         LabHost a = machines.host("a", 1);
         LabHost b = machines.host("b", 2);
         LabHost c = machines.host("c", 3);
@@ -120,34 +123,52 @@ public final class UpgradeTest {
     }
 
     private static void singleMaster(TestMachines machines, UpgradeLab lab) {
-        lab.release("0.1.0", UpgradeLab.COPY_LIBRARIES);
-        lab.release("0.1.1", UpgradeLab.COPY_LIBRARIES + BREAK_SERVER);
-        lab.release("0.2.0", UpgradeLab.COPY_LIBRARIES);
+        lab.releasePrevious(UpgradeLab.COPY_LIBRARIES);
+        lab.release(PATCH, UpgradeLab.COPY_LIBRARIES + BREAK_SERVER);
+        lab.release(NEXT, UpgradeLab.COPY_LIBRARIES + "cp $app/bin/covey-bundle bin");
         lab.signer.run("""
-                for v in 0.1.0 0.1.1 0.2.0; do make_deb covey-$v $(machine) $v; done
+                for v in $(cat covey-*/VERSION); do make_deb covey-$v $(machine) $v; done
                 mkdir -p apt/pool; mv covey-*/*.deb apt/pool
                 """);
         lab.signer.publishApt("Origin: test");
         LabHost host = machines.host("single", 1);
         host.startSystemd();
         lab.offerReleases(host);
-        lab.run(host, "cp -r %s/apt . && dpkg --unpack apt/pool/covey_0.1.0_*".formatted(lab.signer.folder()));
+        lab.run(host, "cp -r %s/apt .".formatted(lab.signer.folder()));
+        String install = "COVEY_WARM=no dpkg -i apt/pool/covey_%s_*";
+        lab.run(host, install.formatted(PREVIOUS));
         lab.create(host);
 
         assertThat(lab.refused(
-                        host, "covey upgrade --from 'deb /srv/apt stable main' --to 0.1.1" + " --node-timeout 10s"))
-                .contains("so the node returned to 0.1.0");
+                        host, "covey upgrade --from 'deb /srv/apt stable main' --to " + PATCH + " --node-timeout 10s"))
+                .contains("so the node returned to " + PREVIOUS);
+        // An unattended upgrade changes nothing, not even at the next start. The package needs no key.
+        assertThat(lab.run(host, install.formatted(NEXT))).contains("run 'covey upgrade'");
+        assertThat(
+                        lab.run(
+                                host,
+                                "rm /etc/covey/release-keys.gpg; systemctl restart covey; covey up --service; /usr/bin/covey --version"))
+                .contains("covey " + PREVIOUS);
+        lab.awaitVersions(PREVIOUS);
+
+        VpnTestCluster.until(
+                "the node warns", () -> lab.run(host, "covey nodes -o json").contains("apt has delivered"));
+
         // The new version gets class caches if the running one has any.
         lab.run(host, "mkdir -p /opt/covey/cache && touch /opt/covey/cache/server.aot");
         lab.run(host, "covey upgrade && rm /opt/covey.previous/cache/server.aot");
-        lab.awaitVersions("0.2.0");
-        assertThat(lab.run(host, "covey --version; ls /opt/covey/cache")).contains("0.2.0", "server.aot");
+        lab.awaitVersions(NEXT);
+        assertThat(lab.run(host, "/usr/bin/covey --version; ls /opt/covey/cache"))
+                .contains(NEXT, "server.aot");
 
         lab.run(host, "cd /opt/covey && " + BREAK_SERVER);
         // systemctl fails only if the program has exited before systemd notices its start.
         lab.run(host, "systemctl restart covey || true");
         assertThat(lab.refused(host, "covey upgrade local --back")).contains("--force");
         lab.runDocumented(host, "--force");
-        lab.awaitVersions("0.1.0");
+        lab.awaitVersions(PREVIOUS);
+
+        lab.run(host, "dpkg --remove covey");
+        assertThat(host.run("ls /opt /usr/local/bin /etc/systemd/system")).doesNotContain("covey");
     }
 }

@@ -1,16 +1,19 @@
 package dev.covey.e2e.acceptance.install;
 
+import static dev.covey.e2e.acceptance.UpgradeLab.NEXT;
+import static dev.covey.e2e.acceptance.UpgradeLab.PREVIOUS;
 import static dev.covey.e2e.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.acceptance.CountingWriter;
+import dev.covey.e2e.acceptance.EveryKind;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.acceptance.TrafficClient;
 import dev.covey.e2e.acceptance.TrafficLab;
 import dev.covey.e2e.acceptance.UpgradeLab;
-import dev.covey.e2e.lab.BuiltProgram;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -26,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three masters and two workers go to a later build of this checkout and back, while clients write, download through
- * the VPN and send HTTP requests.
+ * Three masters and two workers with every kind of resource go from the previous release to this build and back, while
+ * clients write, download through the VPN and send HTTP requests.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -56,11 +59,12 @@ final class UpgradeUnderLoadTest {
         Run(TestMachines machines, Path folder) {
             this.machines = machines;
             lab = new UpgradeLab(machines, folder);
-            first = new PackageBuilder(BuiltProgram.home(), folder).tarball().file();
+            first = new PackageBuilder(UpgradeLab.previousRelease(), folder)
+                    .tarball()
+                    .file();
             // Copies of the daemons make this a package of many chunks.
             lab.release(
-                    "0.2.0",
-                    UpgradeLab.COPY_LIBRARIES + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
+                    NEXT, UpgradeLab.COPY_LIBRARIES + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
             master = machines.host("master", 1);
             cluster = new TrafficLab(machines, () -> master, List.of(machines.host("one", 2), machines.host("two", 3)));
             masters = List.of(master, machines.host("second", 5), machines.host("third", 6));
@@ -79,25 +83,55 @@ final class UpgradeUnderLoadTest {
             List<String> daemons = daemons();
             try (TaskRunner tasks = new TaskRunner("writer")) {
                 var _ = tasks.every(Duration.ofMillis(200), writer::step);
-                step("0.1.0", writer, () -> {});
+                step(PREVIOUS, writer, () -> {});
                 upgradeAndBack.accept(this, writer);
             }
             assertThat(daemons()).as("the daemons' process ids").isEqualTo(daemons);
             verify(traffic);
             lab.install(cluster.client, lab.release("0.0.9", ""));
             assertThat(lab.refused(cluster.client, "covey join " + machines.value(master, "join-info --role worker")))
-                    .contains("feature level 1");
+                    .contains("feature level");
         }
 
         private void allNodes(CountingWriter writer) {
             cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
-            step("0.2.0", writer, () -> lab.runDocumented(master, "--plan"));
-            step("0.1.0", writer, () -> lab.runDocumented(master, "upgrade --back"));
+            mixVersions();
+            step(NEXT, writer, () -> lab.runDocumented(master, "--plan"));
+            step(PREVIOUS, writer, () -> lab.runDocumented(master, "upgrade --back"));
+            step(NEXT, writer, () -> lab.run(master, "covey upgrade && covey upgrade finalize --yes"));
+            FeatureLevel level = FeatureLevel.latest();
+            assertThat(TestMachines.asked(master, "upgrade")
+                            .path("featureLevel")
+                            .asInt())
+                    .isEqualTo(level.number());
+            level.refusal(PREVIOUS)
+                    .ifPresent(problem -> assertThat(lab.refused(master, "covey upgrade --back"))
+                            .contains(problem.message()));
+        }
+
+        /** A master of each version leads workers of both versions, and rewrites what the other one has stored. */
+        private void mixVersions() {
+            lab.run(master, "covey upgrade --from /srv/covey-%s --node second --node one".formatted(NEXT));
+            lab.awaitVersions(PREVIOUS, NEXT, PREVIOUS, NEXT, PREVIOUS);
+            for (LabHost leader : List.of(masters.get(1), master)) {
+                if (!lab.active().equals(leader)) {
+                    lab.run(leader, "covey master transfer " + leader.name());
+                }
+                lab.run(leader, "covey user update anna --note changed && covey user update anna --note 'paid in May'");
+                assertEveryKindIsIntact();
+            }
+        }
+
+        private void assertEveryKindIsIntact() {
+            assertThat(lab.run(master, "covey repair list")).contains("No row is unreadable");
+            assertThat(lab.run(master, "covey apply --plan -f /root/export.yaml"))
+                    .contains("0 to create, 0 to update");
+            EveryKind.awaitPage(cluster.client, cluster.workers.getFirst());
         }
 
         private void nodeByNode(CountingWriter writer) {
-            step("0.2.0", writer, () -> eachNode("upgrade local --from"));
-            step("0.1.0", writer, () -> eachNode("upgrade local --back"));
+            step(NEXT, writer, () -> eachNode("upgrade local --from"));
+            step(PREVIOUS, writer, () -> eachNode("upgrade local --back"));
         }
 
         private void start() {
@@ -112,16 +146,19 @@ final class UpgradeUnderLoadTest {
             cluster.workers.forEach(host -> lab.join(host, "worker"));
             lab.awaitThreeVotes();
             cluster.deploy(cluster.workers);
+            // The site of the blog needs port 443.
+            cluster.workers.forEach(worker -> cluster.covey("inbound update %s --port 444".formatted(worker.name())));
+            // The writer counts in the profile's title.
+            lab.run(master, EveryKind.script() + "; covey export | grep -v ^profileTitle >export.yaml");
             cluster.startApps(cluster.workers);
             // Clients keep using every load balancer, also while its agent is away.
             until("both load balancers serve", () -> cluster.offeredBalancers().size() == 2);
             until(
                     "the reload for the site's last change has ended",
                     () -> cluster.workers.stream()
-                            .allMatch(worker -> worker.run("pgrep -f '[h]aproxy.cfg'")
-                                            .lines()
-                                            .count()
-                                    == 1));
+                            .allMatch(worker -> worker.run(
+                                            "pgrep -af '[h]aproxy.cfg' | grep -o 'balancers/[^/]*/haproxy.cfg' | sort | uniq -d")
+                                    .isBlank()));
             SecretFile.write(
                     cluster.client.path(TrafficClient.BALANCERS), String.join("\n", cluster.offeredBalancers()));
         }
@@ -140,13 +177,16 @@ final class UpgradeUnderLoadTest {
             long writes = writer.acknowledged();
             until("writes continue", () -> writer.acknowledged() > writes);
             masters.forEach(writer::verify);
+            assertEveryKindIsIntact();
             System.out.printf(
                     "at %s after %d s, %d writes so far%n",
                     version, Duration.ofNanos(System.nanoTime() - begun).toSeconds(), writer.acknowledged());
         }
 
         private List<String> daemons() {
-            String command = "pgrep -f '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon'";
+            // The monitor of a command that has run in a container lingers for some minutes.
+            String command =
+                    "pgrep -af '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon' | grep -v -- --exec- | cut -d' ' -f1";
             return cluster.workers.stream().map(worker -> worker.run(command)).toList();
         }
 
