@@ -31,17 +31,24 @@ dev_release() {
     if [ -n "${COVEY_SIGNING_KEY:-}" ]; then sign_again "$out"; else sign_for_trial "$out"; fi ||
         die "Cannot sign the release."
     # A commit that has its tag is only being built again.
-    [[ $version == *~snapshot || -d compatibility/$version || -n $(git tag --points-at) ]] ||
+    is_candidate || [[ ${COVEY_SAMPLES:-} == no || -n $(git tag --points-at) ]] ||
         write_samples || exit 1
     say "Covey $version is in $out."
 }
 
-# Writes what later builds must stay compatible with. The samples of a snapshot are those of a
-# release candidate, and the release replaces them.
+is_candidate() { grep -qx '## Unreleased' CHANGELOG.md; }
+
+# Writes what later builds must stay compatible with. A release replaces its candidate's samples.
 write_samples() (
     local version new=$root/build/samples
-    version=$(package_version | sed 's/~snapshot/-rc/')
-    [ ! -d "compatibility/${version%-rc}" ] || die "The samples of a release never change."
+    version=$(package_version | sed 's/~snapshot//')
+    [ ! -d "compatibility/$version" ] || die "compatibility/$version exists, and must never change."
+    if is_candidate; then
+        # A later candidate would hide what breaks the last release.
+        ! compgen -G 'compatibility/*[0-9]' >/dev/null ||
+            die "Only the first release has samples of a candidate. Make the release."
+        version+=-rc
+    fi
     [ -z "$(git status --porcelain)" ] || die "Commit your changes first: samples name a commit."
     say "writing the samples of $version"
     rm -rf "$new" && mkdir -p "$new" && cp -r compatibility/development/. "$new" &&

@@ -25,7 +25,7 @@ final class ReleaseTest {
     @Test
     void aReleaseIsReproducibleRunsAndCanBeVerified() throws IOException {
         Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "needs root to install its tools");
-        String output = run("COVEY_SIGNING_KEY= %s/dev release --twice".formatted(ROOT));
+        String output = run("COVEY_SAMPLES=no COVEY_SIGNING_KEY= %s/dev release --twice".formatted(ROOT));
         System.out.println(output);
 
         assertThat(output).contains("two builds gave the same bytes", "linux/amd64", "linux/arm64");
