@@ -46,7 +46,8 @@ final class SamplesGoldenTest {
                         .filter(code -> uses(code, Json.class, "read.*") && uses(code, StoreRow.class, "value"))
                         .map(code -> code.getOwner().getSimpleName()))
                 .as("use StoreRow.decode")
-                .containsExactly("DateRewind");
+                // RepairRow parses the replacement that a user has sent, not the row.
+                .containsExactlyInAnyOrder("DateRewind", "RepairRow");
     }
 
     private static boolean uses(JavaCodeUnit code, Class<?> owner, String methods) {

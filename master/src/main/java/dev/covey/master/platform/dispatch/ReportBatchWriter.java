@@ -76,7 +76,6 @@ public final class ReportBatchWriter {
     }
 
     private static boolean isSo(StoreView view, RowMutation mutation) {
-
         return switch (mutation) {
             case RowMutation.Put put -> !put.changes(view);
             case RowMutation.Delete _ -> view.get(mutation.key()).isEmpty();
