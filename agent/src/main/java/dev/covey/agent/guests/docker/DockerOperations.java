@@ -49,7 +49,7 @@ record DockerOperations(
             try {
                 var _ = docker.inspect(instance);
             } catch (EngineRequest.Refused e) {
-                e.rethrowUnless(404);
+                rethrowUnlessDeleted(e);
                 readArchivedLog(instance, what.getLines(), out);
                 return null;
             }
@@ -60,6 +60,9 @@ record DockerOperations(
             }
             try (InputStream log = ask.open()) {
                 ExecStream.copyFrames(log, out::output, out::errors);
+            } catch (EngineRequest.Refused e) {
+                rethrowUnlessDeleted(e);
+                writeInChunks(logs.read(instance, what.getLines()).orElseThrow(() -> e), out);
             } catch (IOException e) {
                 if (!out.isDisconnected()) {
                     throw e;
@@ -69,9 +72,20 @@ record DockerOperations(
         });
     }
 
+    /** Podman answers 500 instead of 404 if the container is deleted during the request. */
+    private static void rethrowUnlessDeleted(EngineRequest.Refused refusal) throws IOException {
+        if (!String.valueOf(refusal.getMessage()).contains("no such container")) {
+            refusal.rethrowUnless(404);
+        }
+    }
+
     private void readArchivedLog(String instance, int lines, TaskOutput out) throws IOException {
         byte[] log = logs.read(instance, lines).orElseThrow(() -> new IOException("its worker has no log of it"));
         out.begun();
+        writeInChunks(log, out);
+    }
+
+    private static void writeInChunks(byte[] log, TaskOutput out) throws IOException {
         for (int from = 0; from < log.length; from += CHUNK_BYTES) {
             out.output(Arrays.copyOfRange(log, from, Math.min(log.length, from + CHUNK_BYTES)));
         }
