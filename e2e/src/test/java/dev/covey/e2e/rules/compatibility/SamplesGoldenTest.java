@@ -46,8 +46,7 @@ final class SamplesGoldenTest {
                         .filter(code -> uses(code, Json.class, "read.*") && uses(code, StoreRow.class, "value"))
                         .map(code -> code.getOwner().getSimpleName()))
                 .as("use StoreRow.decode")
-                // RepairRow parses the replacement that a user has sent, not the row.
-                .containsExactlyInAnyOrder("DateRewind", "RepairRow");
+                .containsExactly("DateRewind");
     }
 
     private static boolean uses(JavaCodeUnit code, Class<?> owner, String methods) {

@@ -72,7 +72,7 @@ record RepairRow(String row, Optional<String> content) implements Command {
                 context.newTransaction().expect(row, view.get(row).orElseThrow().modRevision());
         Optional<Key> resource = KindCatalog.keyOfSpecRow(row);
         if (content.isPresent()) {
-            byte[] json = Json.bytes(Json.readObject(Json.utf8(content.get())));
+            byte[] json = parseReplacement(content.get());
             fault.checkReplacement(json);
             resource.ifPresent(key -> checkSpecification(
                     context.resources(), key, json, fault.row().value()));
@@ -87,6 +87,10 @@ record RepairRow(String row, Optional<String> content) implements Command {
         Key subject = KindCatalog.keyOfRow(row)
                 .orElseGet(() -> context.resources().needOwnCluster().key());
         return CommandPlan.of(builder, subject, (content.isPresent() ? "replaced " : "deleted ") + row);
+    }
+
+    private static byte[] parseReplacement(String text) {
+        return Json.bytes(Json.readObject(Json.utf8(text)));
     }
 
     /** A replacement is input. It may keep the unknown fields of the row, but a new one is a typing error. */
