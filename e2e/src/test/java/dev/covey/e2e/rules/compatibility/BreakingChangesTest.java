@@ -49,12 +49,11 @@ final class BreakingChangesTest {
 
     /** Compares two images. With a workspace against an image, buf silently finds nothing. */
     private Stream<String> protocolChanges(Path checkout) {
-        String script = """
+        String findings =
+                run("""
                 %1$s build '%2$s' -o '%3$s/new.binpb' || exit
                 %1$s breaking '%3$s/new.binpb' --against '%4$s/protocol.binpb' --error-format json || [ $? = %5$d ]
-                """;
-        String findings =
-                run(script.formatted(TestMachines.program("buf", "COVEY_BUF"), checkout, work, release, BUF_FINDINGS));
+                """.formatted(TestMachines.program("buf", "COVEY_BUF"), checkout, work, release, BUF_FINDINGS));
         return findings.lines()
                 .map(line -> Json.readTree(Json.utf8(line)).required("message").asString());
     }
@@ -63,12 +62,10 @@ final class BreakingChangesTest {
         // oasdiff takes these for harmless, but scripts read optional fields, and generated clients use the ids.
         Files.writeString(
                 work.resolve("levels"), "response-optional-property-removed err\napi-operation-id-removed err\n");
-        String script = """
+        String findings = run("""
                 cd '%s' && zcat '%s/openapi.json.gz' >old.json &&
                 %s breaking old.json '%s/docs/openapi.json' --severity-levels levels -f json
-                """;
-        String findings =
-                run(script.formatted(work, release, TestMachines.program("oasdiff", "COVEY_OASDIFF"), checkout));
+                """.formatted(work, release, TestMachines.program("oasdiff", "COVEY_OASDIFF"), checkout));
         return Json.readTree(Json.utf8(findings))
                 .valueStream()
                 // Clients must expect new states and protocols (docs/upgrading.md).
