@@ -38,6 +38,9 @@ final class UnreadableRowsTest {
     /** Every request or commit needs one of these rows, so their damage takes a restore. */
     private static final Pattern ESSENTIAL = Pattern.compile("[rs]/(cluster/covey|node/n.)|t/.*");
 
+    /** The inbound on w1, or its traffic count, needs these rows. No other row may keep a new user from it. */
+    private static final Pattern FIRST_INBOUND = Pattern.compile("[rs]/(inbound/door|route/near|node/w1)|u/w1");
+
     private final ClusterSimulation simulation =
             new ClusterSimulation(1, List.of("n1", "n2", "n3"), List.of("w1", "w2", "w3"));
     private final StoryFaults faults = new StoryFaults(simulation);
@@ -91,11 +94,12 @@ final class UnreadableRowsTest {
         at(50, "lead n2");
         ask(60, "n2", "user create boris");
         at(65, "traffic boris 7 at w3");
+        at(66, "traffic boris 20 at w1");
         simulation.runUntil(Duration.ofSeconds(110));
 
         assertThat(UsageCounter.of(view(), simulation.names().number("boris")).weighted())
                 .as("a new user's traffic")
-                .isEqualTo(7);
+                .isIn(FIRST_INBOUND.matcher(row).matches() ? List.of(7L, 27L) : List.of(27L));
         if (KindCatalog.keyOfRow(row).isPresent()) {
             assertThat(simulation.chronicle().lines())
                     .filteredOn(line -> line.contains("event: alarm"))

@@ -1,5 +1,6 @@
 package dev.covey.agent.platform.desired;
 
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Assignments;
 import dev.covey.wire.v1.Item;
@@ -30,6 +31,9 @@ public final class AssignmentReceiver {
     private final DesiredState desired;
     private final Map<String, Item> building = new HashMap<>();
 
+    /** The hash of the items that a session with only users leaves out of its own hashes. */
+    private SetHash kept = SetHash.EMPTY;
+
     /** Creates a receiver for one session. */
     public AssignmentReceiver(DesiredState desired) {
         this.desired = desired;
@@ -49,9 +53,22 @@ public final class AssignmentReceiver {
         if (message.getMore()) {
             return Result.PARTIAL;
         }
-        boolean fits = desired.replace(building, SetHash.from(message.getResultsIn()));
+        SetHash expected = SetHash.from(message.getResultsIn());
+        boolean fits = message.getUsersOnly() ? replaceUsers(expected) : desired.replace(building, expected);
         building.clear();
         return fits ? Result.APPLIED : Result.GAP;
+    }
+
+    private boolean replaceUsers(SetHash expected) {
+        Map<String, Item> users = desired.withPrefix(AccountNumbers.ITEM_PREFIX).items();
+        SetHash before = DesiredState.hashOf(users.values());
+        kept = desired.hash().xor(before);
+        // A key in both lists is set.
+        return changeUsers(building.values(), users.keySet(), before, expected);
+    }
+
+    private boolean changeUsers(Iterable<Item> set, Iterable<String> remove, SetHash from, SetHash to) {
+        return desired.changeWithoutConfirming(set, remove, from.xor(kept), to.xor(kept));
     }
 
     private Result delta(Assignments message) {
@@ -62,11 +79,11 @@ public final class AssignmentReceiver {
         if (desired.size() + message.getSetCount() > MAX_ITEMS) {
             return Result.TOO_LARGE;
         }
-        boolean fits = desired.change(
-                message.getSetList(),
-                message.getRemoveList(),
-                SetHash.from(message.getAppliesTo()),
-                SetHash.from(message.getResultsIn()));
+        SetHash from = SetHash.from(message.getAppliesTo());
+        SetHash to = SetHash.from(message.getResultsIn());
+        boolean fits = message.getUsersOnly()
+                ? changeUsers(message.getSetList(), message.getRemoveList(), from, to)
+                : desired.change(message.getSetList(), message.getRemoveList(), from, to);
         return fits ? Result.APPLIED : Result.GAP;
     }
 }

@@ -157,6 +157,15 @@ public final class DesiredState {
      * Applies a delta if it starts from the current hash and produces the stated one. Returns whether it was applied.
      */
     public boolean change(Iterable<Item> set, Iterable<String> remove, SetHash from, SetHash to) {
+        return change(set, remove, from, to, true);
+    }
+
+    /** Like {@link #change}, for a master that has not checked the other items: {@link Section#incarnation} stays. */
+    boolean changeWithoutConfirming(Iterable<Item> set, Iterable<String> remove, SetHash from, SetHash to) {
+        return change(set, remove, from, to, false);
+    }
+
+    private boolean change(Iterable<Item> set, Iterable<String> remove, SetHash from, SetHash to, boolean confirms) {
         boolean onlyUsers;
         synchronized (this) {
             if (!from.equals(hash)) {
@@ -172,6 +181,9 @@ public final class DesiredState {
                     && !delta.isEmpty()
                     && delta.keySet().stream().allMatch(key -> key.startsWith(AccountNumbers.ITEM_PREFIX));
             put(delta, to);
+            if (confirms) {
+                sourceIncarnation = epoch.incarnation();
+            }
         }
         (onlyUsers ? userListeners : listeners).forEach(Runnable::run);
         return true;
@@ -196,6 +208,7 @@ public final class DesiredState {
                 }
             });
             put(delta, expected);
+            sourceIncarnation = epoch.incarnation();
         }
         listeners.forEach(Runnable::run);
         return true;
@@ -245,6 +258,5 @@ public final class DesiredState {
         delta.forEach((key, item) -> item.ifPresentOrElse(i -> items.put(key, i), () -> items.remove(key)));
         changed.addAll(delta.keySet());
         hash = result;
-        sourceIncarnation = epoch.incarnation();
     }
 }

@@ -1,6 +1,7 @@
 package dev.covey.master.platform.dispatch;
 
 import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.dispatch.FaultIsolation.Hold;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.clustertime.ClusterTime;
@@ -242,13 +243,15 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         }
         context.watchBarrier().begin(watches, seen);
         Resources resources = context.resources();
-        boolean complete = context.callEach(features, feature -> feature.reset(resources));
+        if (!context.callEach(features, feature -> feature.reset(resources))) {
+            context.isolation().holdAll(Hold.EVERYTHING);
+        }
         context.assignments().load(resources);
-        complete &= context.isolation().run(members::listMasters);
+        boolean complete = context.isolation().run(members::listMasters);
         complete &= context.callEach(features, feature -> feature.itemsLoaded(resources));
         if (!complete) {
             // Any node may lack something now, such as its firewall.
-            context.isolation().holdAll();
+            context.isolation().holdAll(Hold.OWN_ITEMS);
         }
     }
 

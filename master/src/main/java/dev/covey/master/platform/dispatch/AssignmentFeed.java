@@ -1,6 +1,7 @@
 package dev.covey.master.platform.dispatch;
 
 import com.google.protobuf.ByteString;
+import dev.covey.master.platform.dispatch.FaultIsolation.Hold;
 import dev.covey.model.Epoch;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.server.AgentStream;
@@ -58,7 +59,7 @@ public final class AssignmentFeed {
      * answer: it deletes nothing on the strength of what it has read from its disk.
      */
     void start(ByteString applied) {
-        if (!applied.isEmpty() && SetHash.from(applied).equals(catalog.hash(node))) {
+        if (sendsOwnItems() && !applied.isEmpty() && SetHash.from(applied).equals(catalog.hash(node))) {
             phase = Phase.CONFIRMING;
             sent = SetHash.from(applied);
         } else {
@@ -84,9 +85,17 @@ public final class AssignmentFeed {
 
     /** Queues a changed resource, given the hash that the agent holds for it. */
     void itemChanged(String key, SetHash had) {
-        if (sendsDeltas() || (phase == Phase.WALKING && cursor >= 0)) {
+        if (sendsOwnItems() && (sendsDeltas() || (phase == Phase.WALKING && cursor >= 0))) {
             changedItems.putIfAbsent(key, had);
         }
+    }
+
+    private boolean sendsOwnItems() {
+        return catalog.isolation().holdOf(node) == Hold.NOTHING;
+    }
+
+    private Assignments.Builder newMessage() {
+        return Assignments.newBuilder().setEpoch(epoch).setUsersOnly(!sendsOwnItems());
     }
 
     private boolean sendsDeltas() {
@@ -106,7 +115,7 @@ public final class AssignmentFeed {
         while (phase != Phase.SILENT
                 && hasMore()
                 && stream.ready()
-                && !catalog.isolation().isHeld(node)) {
+                && catalog.isolation().holdOf(node) != Hold.EVERYTHING) {
             boolean expected = phase != Phase.LIVE;
             Assignments next = phase == Phase.WALKING ? walk() : delta();
             if (expected || next.getSetCount() + next.getRemoveCount() > 0) {
@@ -116,12 +125,12 @@ public final class AssignmentFeed {
     }
 
     private Assignments walk() {
-        Assignments.Builder chunk = Assignments.newBuilder().setFull(true).setEpoch(epoch);
+        Assignments.Builder chunk = newMessage().setFull(true);
         NodeAssignments set = catalog.node(node);
-        if (cursor < 0) {
+        if (cursor < 0 && sendsOwnItems()) {
             set.items().values().forEach(t -> give(chunk, t.item(), t.hash()));
-            cursor = 0;
         }
+        cursor = Math.max(cursor, 0);
         for (SharedAssignments.SharedItem assignment :
                 catalog.shared().byNumber().tailMap(cursor, false).values()) {
             if (chunk.getSetCount() >= CHUNK) {
@@ -143,7 +152,7 @@ public final class AssignmentFeed {
     }
 
     private Assignments delta() {
-        Assignments.Builder delta = Assignments.newBuilder().setEpoch(epoch).setAppliesTo(sent.bytes());
+        Assignments.Builder delta = newMessage().setAppliesTo(sent.bytes());
         NodeAssignments set = catalog.node(node);
         for (Map.Entry<String, SetHash> changed : changedItems.entrySet()) {
             NodeAssignments.AssignedItem now = set.items().get(changed.getKey());

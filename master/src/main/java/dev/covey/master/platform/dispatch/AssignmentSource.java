@@ -35,6 +35,11 @@ public interface AssignmentSource extends DispatchFeature {
         return List.of(key.toString());
     }
 
+    /** Returns whether its assignments may have {@linkplain PlacedItem#tags() tags}. */
+    default boolean hasTags() {
+        return false;
+    }
+
     /** Returns the resources to rebuild, in order, when this one changes. Workers see them change together. */
     default List<Key> affected(Resources resources, Key key) {
         return List.of(key);

@@ -1,5 +1,6 @@
 package dev.covey.master.platform.dispatch;
 
+import dev.covey.master.platform.dispatch.FaultIsolation.Hold;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
@@ -52,7 +53,8 @@ public final class AssignmentUpdater {
                     catalog.isolation()
                             .holdNodesIn(
                                     resources.view(),
-                                    Stream.concat(Stream.of(key.specRow(), key.statusRow()), reports));
+                                    Stream.concat(Stream.of(key.specRow(), key.statusRow()), reports),
+                                    source.hasTags() ? Hold.EVERYTHING : Hold.OWN_ITEMS);
                 }
             }
         });

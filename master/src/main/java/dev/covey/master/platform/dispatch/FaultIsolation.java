@@ -6,24 +6,35 @@ import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.UnreadableRowException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Keeps the dispatcher working beside unreadable rows. A worker deletes what is no longer assigned to it, so an
  * assignment that cannot be built must not look deleted. Within a term, the catalog keeps its last version. A new term
- * has none, so it <em>holds</em> the workers that may have it: they get no changes, as if no master ran. For one
- * thread.
+ * has none, so it <em>holds</em> the assignments of the workers that may have it: they keep what they have, as if no
+ * master ran. For one thread.
  */
 public final class FaultIsolation {
 
+    /** What a node keeps unchanged, in increasing order. It is decided before the node's session starts. */
+    enum Hold {
+        NOTHING,
+        /** The node still gets the {@link SharedAssignments}. */
+        OWN_ITEMS,
+        /** It is not even known which shared assignments the node needs. */
+        EVERYTHING;
+
+        private Hold max(Hold other) {
+            return compareTo(other) >= 0 ? this : other;
+        }
+    }
+
     private final RowFaults faults;
     private final Map<String, UnreadableRowException> met = new HashMap<>();
-    private final Set<String> heldNodes = new HashSet<>();
-    private boolean holdsAll;
+    private final Map<String, Hold> heldNodes = new HashMap<>();
+    private Hold onAllNodes = Hold.NOTHING;
 
     FaultIsolation(RowFaults faults) {
         this.faults = faults;
@@ -44,19 +55,21 @@ public final class FaultIsolation {
     /**
      * Holds the nodes whose ids occur in these rows. It searches their bytes, because any of them may be unreadable.
      */
-    void holdNodesIn(StoreView view, Stream<String> rows) {
+    void holdNodesIn(StoreView view, Stream<String> rows, Hold hold) {
         String text = rows.flatMap(key -> view.get(key).stream())
                 .map(row -> new String(row.value(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining());
-        view.ids(CoreKinds.NODE).stream().filter(text::contains).forEach(heldNodes::add);
+        view.ids(CoreKinds.NODE).stream()
+                .filter(text::contains)
+                .forEach(node -> heldNodes.merge(node, hold, Hold::max));
     }
 
-    void holdAll() {
-        holdsAll = true;
+    void holdAll(Hold hold) {
+        onAllNodes = onAllNodes.max(hold);
     }
 
-    boolean isHeld(String node) {
-        return holdsAll || heldNodes.contains(node);
+    Hold holdOf(String node) {
+        return onAllNodes.max(heldNodes.getOrDefault(node, Hold.NOTHING));
     }
 
     /** Returns whether a row that has stopped some work has changed since. */
@@ -67,6 +80,6 @@ public final class FaultIsolation {
     void clear() {
         met.clear();
         heldNodes.clear();
-        holdsAll = false;
+        onAllNodes = Hold.NOTHING;
     }
 }

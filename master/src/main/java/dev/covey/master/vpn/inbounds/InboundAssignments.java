@@ -54,6 +54,11 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
     }
 
     @Override
+    public boolean hasTags() {
+        return true;
+    }
+
+    @Override
     public List<PlacedItem> build(Resources resources, String id) {
         return resources
                 .get(VpnKinds.INBOUND, id)
