@@ -8,7 +8,7 @@ export interface Place {
 
 /**
  * Maps a CLI command's first one or two words to the page that does the same. Null for commands
- * that need root on a machine, run against another cluster or edit stored rows.
+ * that need root on a machine or run against another cluster.
  */
 export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Map", MAP, "node", "nodes", "master", "masters", "links"),
@@ -36,6 +36,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Join strings", "/settings/join-strings", "join-info"),
   ...at("Certificates", "/settings/certificates", "cert"),
   ...at("Upgrade", "/settings/upgrade", "upgrade"),
+  ...at("Unreadable rows", "/settings/repair", "repair"),
   ...[
     "admin reset",
     "backup restore",
@@ -45,7 +46,6 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
     "operation show",
     "quorum",
     "reconnect",
-    "repair",
     "token",
     "uninstall",
   ].map((command) => [command, null] as const),

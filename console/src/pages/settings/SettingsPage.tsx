@@ -17,6 +17,7 @@ import { JoinStrings } from "./JoinStrings";
 import { Mail } from "./Mail";
 import { Password } from "./Password";
 import { PublicCertificate } from "./PublicCertificate";
+import { Repair } from "./Repair";
 import { LoginPolicy, SecondFactor } from "./SecondFactor";
 import styles from "./SettingsPage.module.css";
 import { Syslog } from "./Syslog";
@@ -102,6 +103,7 @@ export default function SettingsPage() {
         <Route path="instances" element={<Navigate to="/clusters/self/images" replace />} />
         <Route path="clouds" element={<Clouds />} />
         <Route path="upgrade" element={<Upgrade />} />
+        <Route path="repair" element={<Repair />} />
         <Route
           path="audit"
           element={

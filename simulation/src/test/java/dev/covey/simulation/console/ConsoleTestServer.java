@@ -73,6 +73,9 @@ public final class ConsoleTestServer {
                 return cluster(name).guests().control(body);
             }
             case "lower-feature-level" -> cluster(name).lowerFeatureLevel();
+            case "damage" -> {
+                return Map.of("content", cluster(name).damage(body.path("row").asString()));
+            }
             case "join" -> {
                 return Map.of("result", cluster(name).join(Json.read(body, JoiningMachines.Machine.class)));
             }

@@ -10,14 +10,17 @@ import dev.covey.master.wiring.MasterApi;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.Store;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.client.ScriptLine;
 import dev.covey.simulation.story.StoryFaults;
 import dev.covey.simulation.time.NodeClock;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -162,6 +165,19 @@ final class ServedCluster implements AutoCloseable {
             FeatureLevel lower =
                     new FeatureLevel(FeatureLevel.latest().number() - 1, new ReleaseVersion(0, 0, 0), "", "3.6");
             simulation.seed().commit(simulation.draft().put(FeatureLevel.ROW, lower));
+        }
+    }
+
+    /** Makes a row unreadable, and returns what it held. */
+    String damage(String row) {
+        synchronized (simulation) {
+            Store store = simulation
+                    .group()
+                    .cluster()
+                    .store(simulation.group().leader().orElseThrow());
+            byte[] content = store.view().get(row).orElseThrow().value();
+            simulation.seed().commit(simulation.draft().put(row, Json.utf8("damaged")));
+            return new String(content, StandardCharsets.UTF_8);
         }
     }
 
