@@ -159,8 +159,10 @@ final class WorkerTrustTest {
         }
     }
 
+    /** The worker runs the next release, which has a further field. */
     private int write(String path) {
-        var change = Map.of("user", "root", "change", Map.of("action", "put", "path", path, "content", ""));
+        var change =
+                Map.of("user", "root", "change", Map.of("action", "put", "path", path, "content", ""), "future", true);
         return asWorker(cluster.api, RequestMethod.POST, ConfigProtocol.WRITE, Json.text(change));
     }
 

@@ -121,4 +121,12 @@ public record ApiCall(
     public <R extends Record> R body(Class<R> type) {
         return RequestBinder.read(request().json(), type);
     }
+
+    /**
+     * Like {@link #body}, for a request that a node sends. It ignores unknown fields: an upgrade reaches the active
+     * master last, so the node may run the next release.
+     */
+    public <R extends Record> R nodeBody(Class<R> type) {
+        return RequestBinder.readIgnoringUnknown(request().json(), type);
+    }
 }

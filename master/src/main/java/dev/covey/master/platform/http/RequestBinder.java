@@ -51,6 +51,11 @@ public final class RequestBinder {
         return bindAll(new RequestFields(body), type);
     }
 
+    /** Reads the record and ignores unknown fields, also in nested records. */
+    public static <R extends Record> R readIgnoringUnknown(ObjectNode body, Class<R> type) {
+        return bind(RequestFields.allowingUnknown(body), type);
+    }
+
     /** Reads the record from a body whose other fields the caller checks. */
     public static <R extends Record> R readPart(ObjectNode body, Class<R> type) {
         return bind(new RequestFields(body), type);

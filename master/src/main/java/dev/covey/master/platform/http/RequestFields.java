@@ -25,17 +25,28 @@ final class RequestFields {
 
     private final ObjectNode object;
     private final String prefix;
+    private final boolean allowsUnknown;
     private final Set<String> asked = new HashSet<>();
     private int maxItems = MAX_ITEMS;
 
     /** Reads an object. */
     RequestFields(ObjectNode object) {
-        this(object, "");
+        this(object, "", false);
     }
 
-    private RequestFields(ObjectNode object, String prefix) {
+    private RequestFields(ObjectNode object, String prefix, boolean allowsUnknown) {
         this.object = object;
         this.prefix = prefix;
+        this.allowsUnknown = allowsUnknown;
+    }
+
+    /** Reads an object in which {@link #rejectUnknown()} rejects nothing, at any depth. */
+    static RequestFields allowingUnknown(ObjectNode object) {
+        return new RequestFields(object, "", true);
+    }
+
+    private RequestFields nested(String name, JsonNode value) {
+        return new RequestFields(object(name, value), prefix + name + ".", allowsUnknown);
     }
 
     /** Returns an optional string. */
@@ -94,7 +105,7 @@ final class RequestFields {
 
     /** Returns an optional nested object. Call its {@link #rejectUnknown()} too. */
     Optional<RequestFields> fields(String name) {
-        return value(name).map(v -> new RequestFields(object(name, v), prefix + name + "."));
+        return value(name).map(v -> nested(name, v));
     }
 
     /** Returns an optional object whose fields the caller checks. */
@@ -115,14 +126,14 @@ final class RequestFields {
     private List<RequestFields> list(String name, JsonNode value) {
         bounded(name, value);
         List<RequestFields> list = new ArrayList<>();
-        value.forEach(e -> list.add(new RequestFields(object(name, e), prefix + name + ".")));
+        value.forEach(e -> list.add(nested(name, e)));
         return list;
     }
 
     /** Rejects fields that were not read. */
     void rejectUnknown() {
         for (String name : object.propertyNames()) {
-            if (!asked.contains(name)) {
+            if (!allowsUnknown && !asked.contains(name)) {
                 throw HttpErrors.unknownName(
                         "field",
                         prefix + name,

@@ -100,6 +100,15 @@ final class JoinTest {
     }
 
     @Test
+    void aMachineOfTheNextReleaseMaySendFieldsThatTheMasterDoesNotKnow() {
+        ObjectNode body = request(invite("{\"role\":\"worker\"}"), key, "192.0.2.9", "worker");
+        body.put("future", true).withObjectProperty("ports").put("future", 8446);
+        ((ObjectNode) body.at("/links/0")).put("future", "");
+
+        assertThat(nobody.post("/v1/join", Json.text(body)).status()).isEqualTo(200);
+    }
+
+    @Test
     void aMachineThatCannotHoldTheDataMayJoinOnlyAsAWorker() {
         new ResourceSeeder(fixture.store)
                 .commit(new TransactionBuilder(fixture.store.view()).put("x/filler/1", new byte[1 << 20]));
