@@ -17,6 +17,10 @@ shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/{gates,site}
 build_for_tests=(-T1C -DskipTests package dependency:build-classpath
     -Dmdep.outputFile=target/test.classpath)
 
+# Other jobs would starve the chaos test's nodes, which is a fault that its timeline does not have.
+# The services of the upgrade have a session each, so they would starve the other jobs.
+run_alone='^acceptance/(Chaos|UpgradeUnderLoad)Test '
+
 is_chosen() { [[ " ${chosen[*]} " == *" $1 "* ]]; }
 
 # job_slots EXTRA: how many jobs may run at once, at most EXTRA more than there are processors.
@@ -138,10 +142,9 @@ run_java() {
     # shellcheck disable=SC2046
     plan_jobs $(cut -d' ' -f1 <<<"$queue")
     ! is_chosen static || in_background run_checks
-    run_queue "$(grep -v '^acceptance/ChaosTest ' <<<"$queue")"
-    # Other jobs would starve its nodes, which is a fault that its timeline does not have.
+    run_queue "$(grep -vE "$run_alone" <<<"$queue")"
     wait
-    run_queue "$(grep '^acceptance/ChaosTest ' <<<"$queue")"
+    slots=1 most_slots=1 run_queue "$(grep -E "$run_alone" <<<"$queue")"
 }
 
 run_layers() {
