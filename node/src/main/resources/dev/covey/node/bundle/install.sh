@@ -45,7 +45,11 @@ install_covey() {
             fail "The program does not start on this machine: $said"
         rm -rf "$home"
         mv "$work/covey" "$home"
-        [ "${COVEY_WARM:-}" = no ] || "$home/bin/covey-warm" >/dev/null 2>&1 </dev/null || true
+        if [ "${COVEY_WARM:-}" != no ]; then
+            # The class caches only shorten the start, so a slow machine does without them.
+            echo "covey: preparing the program for this machine (up to three minutes)" >&2
+            timeout --foreground 3m "$home/bin/covey-warm" >/dev/null 2>&1 </dev/null || true
+        fi
         # The marker must not reach the disk before the program does.
         sync -f "$home" 2>/dev/null || sync
         # Who removes the program finds its links here.

@@ -9,7 +9,6 @@ import dev.covey.e2e.lab.NamespaceLab;
 import dev.covey.e2e.lab.RunningProcess;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,11 +21,6 @@ import org.junit.jupiter.api.Test;
 final class PackagedTest {
 
     private static final Duration SOON = Duration.ofMinutes(4);
-
-    /** How long the package lets a machine make its class caches. */
-    private static final Duration WARM_LIMIT = Duration.ofMinutes(3);
-
-    private static final List<String> CACHES = List.of("cli.aot", "server.aot", "worker.aot");
     private static final String NOTHING_SET = "env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin ";
     private static final String OURS =
             "find /etc /opt /usr /var -xdev -path /usr/share/bash-completion -prune -o -iname"
@@ -64,12 +58,7 @@ final class PackagedTest {
         runs("/srv/any/covey/bin/covey ", "/srv/first");
 
         String before = host.run(OURS);
-        long begun = System.nanoTime();
-        host.run(SOON.plus(WARM_LIMIT), "dpkg -i /srv/made/covey_*.deb");
-        boolean mayHaveGivenUp = System.nanoTime() - begun > WARM_LIMIT.toNanos();
-        assertThat(host.run("ls /opt/covey/cache").lines().toList())
-                .isSubsetOf(CACHES)
-                .matches(made -> mayHaveGivenUp || made.containsAll(CACHES), "has all caches");
+        ClassCaches.assertMadeBy(host, () -> host.run(SOON.plus(ClassCaches.LIMIT), "dpkg -i /srv/made/covey_*.deb"));
         runs("covey ", "/srv/second");
         host.run(SOON, "dpkg --remove covey");
         assertThat(host.run(OURS).replaceAll("/var/lib/dpkg/info/.*\n", "")).isEqualTo(before);

@@ -54,8 +54,7 @@ final class PastedLineTest {
             try {
                 aLineForAnotherClusterIsRefused();
                 aLineWithAnotherServersKeyIsRefused();
-                theLineMakesAWorker("");
-                assertThat(bare.run("ls /opt/covey/cache").split("\n")).contains("cli.aot", "worker.aot");
+                ClassCaches.assertMadeBy(bare, () -> theLineMakesAWorker(""));
                 programsOnTheWorkerAskHowItIs();
                 uninstallLeavesNothing();
                 master.run(PROGRAM + "node remove bare --yes");
@@ -121,7 +120,9 @@ final class PastedLineTest {
     }
 
     private void theLineMakesAWorker(String setting) {
-        String printed = bare.run(SOON, setting + invitation().path("command").asString());
+        String printed = bare.run(
+                SOON.plus(ClassCaches.LIMIT),
+                setting + invitation().path("command").asString());
 
         assertThat(printed).contains("Joined cluster 'covey' as 'bare'");
         awaitReady("bare");
