@@ -45,6 +45,8 @@ final class TableColumnsTest {
             backup instance list
             cert list
             cluster list
+            cluster history shop | CHANGES
+            cluster runs shop
             cluster simulate shop --load 0:1.5 --load 20:6
             cluster delete shop --plan
             config ls notes

@@ -5,7 +5,8 @@ set -euo pipefail
 cd /root
 echo 'a long passphrase for the test' >passphrase
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 \
-    -subj /CN=blog -addext subjectAltName=DNS:blog.example.org -keyout site.key -out site.crt
+    -subj /CN=blog -addext subjectAltName=DNS:blog.example.org,DNS:www.example.org \
+    -keyout site.key -out site.crt
 ssh-keygen -q -t ed25519 -N '' -f key
 
 covey admin create maria --role reseller
@@ -37,8 +38,11 @@ covey instance create blog --image web --flavor small --network back --port 8080
 covey instance create crash --image web --flavor small --no-wait -- sh -c 'sleep 1; exit 3'
 covey volume snapshot pages first
 covey instance domain add blog blog.example.org --port 80 --cert site.crt --key site.key
+covey instance domain add blog www.example.org --port 80 --cert site.crt --key site.key \
+    --redirect-to blog.example.org
 covey cluster create shop --image web --flavor small --min 1 --max 2 --port 8000 \
     --instance-port 80 --health-path /busybox -- httpd -f -p 80 -h /bin
+covey cluster run shop -- sh -c 'exit 0'
 covey backup repository add local --to /root/guests --on one --passphrase-file passphrase
 covey backup instance save blog
 covey backup repository schedule local --every 6h
