@@ -58,7 +58,9 @@ final class PackagedTest {
         runs("/srv/any/covey/bin/covey ", "/srv/first");
 
         String before = host.run(OURS);
-        ClassCaches.assertMadeBy(host, () -> host.run(SOON.plus(ClassCaches.LIMIT), "dpkg -i /srv/made/covey_*.deb"));
+        host.run(SOON, "dpkg -i /srv/made/covey_*.deb");
+        assertThat(host.run("ls /opt/covey/cache").split("\n"))
+                .containsExactlyInAnyOrder("cli.aot", "server.aot", "worker.aot");
         runs("covey ", "/srv/second");
         host.run(SOON, "dpkg --remove covey");
         assertThat(host.run(OURS).replaceAll("/var/lib/dpkg/info/.*\n", "")).isEqualTo(before);

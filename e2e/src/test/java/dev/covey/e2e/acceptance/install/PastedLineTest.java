@@ -54,7 +54,8 @@ final class PastedLineTest {
             try {
                 aLineForAnotherClusterIsRefused();
                 aLineWithAnotherServersKeyIsRefused();
-                ClassCaches.assertMadeBy(bare, () -> theLineMakesAWorker(""));
+                theLineMakesAWorker("");
+                assertThat(bare.run("ls /opt/covey/cache").split("\n")).contains("cli.aot", "worker.aot");
                 programsOnTheWorkerAskHowItIs();
                 uninstallLeavesNothing();
                 master.run(PROGRAM + "node remove bare --yes");
@@ -120,9 +121,7 @@ final class PastedLineTest {
     }
 
     private void theLineMakesAWorker(String setting) {
-        String printed = bare.run(
-                SOON.plus(ClassCaches.LIMIT),
-                setting + invitation().path("command").asString());
+        String printed = bare.run(SOON, setting + invitation().path("command").asString());
 
         assertThat(printed).contains("Joined cluster 'covey' as 'bare'");
         awaitReady("bare");
