@@ -94,7 +94,7 @@ final class NodeConfigEndpoints {
     }
 
     private ApiResponse sync(ApiCall call, Resource<NodeSpec, NodeStatus> node) {
-        var request = call.nodeBody(ConfigProtocol.Sync.class);
+        var request = call.body(ConfigProtocol.Sync.class);
         ReadResult read = executor.reader().within(CONFIRM_TIMEOUT);
         requireActive(read.confirmed());
         ConfigTree tree = new ConfigTree(read.resources().view());
@@ -136,7 +136,7 @@ final class NodeConfigEndpoints {
     }
 
     private ApiResponse read(ApiCall call, Resource<NodeSpec, NodeStatus> node) {
-        var request = call.nodeBody(ConfigProtocol.Read.class);
+        var request = call.body(ConfigProtocol.Read.class);
         ConfigTree tree = new ConfigTree(executor.reader().local().view());
         if (!tree.policy().mayRead(node.spec(), ConfigPaths.check(request.path()))) {
             throw ConfigTree.missing("file '" + request.path() + "'");
@@ -151,7 +151,7 @@ final class NodeConfigEndpoints {
 
     private ApiResponse write(ApiCall call, Resource<NodeSpec, NodeStatus> node) {
         try (var _ = uploads.acquire(node.id())) {
-            var request = call.nodeBody(ConfigProtocol.Write.class);
+            var request = call.body(ConfigProtocol.Write.class);
             ConfigPolicy policy = new ConfigTree(executor.reader().local().view()).policy();
             if (request.placeholder().orElse(false)
                     && policy.hasCommand(request.change().path())) {
@@ -165,7 +165,7 @@ final class NodeConfigEndpoints {
 
     private ApiResponse report(ApiCall call, Resource<NodeSpec, NodeStatus> node) {
         return committed(executor.execute(
-                call, actor("agent", node), new RecordHookResults(node, call.nodeBody(ConfigProtocol.Report.class))));
+                call, actor("agent", node), new RecordHookResults(node, call.body(ConfigProtocol.Report.class))));
     }
 
     private static CommandActor actor(String user, Resource<NodeSpec, NodeStatus> node) {

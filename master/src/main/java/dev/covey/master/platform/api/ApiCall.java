@@ -26,14 +26,28 @@ import java.util.regex.Pattern;
  * @param variables decoded path variables
  * @param authenticatedCaller the caller; empty if admitted without a token or session
  * @param requestId chosen by the caller, or generated
+ * @param forNodes whether the endpoint has {@link EndpointDoc.Trait#FOR_NODES}
  */
 public record ApiCall(
-        ApiRequest request, Map<String, String> variables, Optional<ApiCaller> authenticatedCaller, String requestId) {
+        ApiRequest request,
+        Map<String, String> variables,
+        Optional<ApiCaller> authenticatedCaller,
+        String requestId,
+        boolean forNodes) {
 
     /** The header that makes a write idempotent. */
     public static final String REQUEST_ID = "Request-Id";
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
+
+    /** Creates a call that no endpoint has received yet. */
+    public ApiCall(
+            ApiRequest request,
+            Map<String, String> variables,
+            Optional<ApiCaller> authenticatedCaller,
+            String requestId) {
+        this(request, variables, authenticatedCaller, requestId, false);
+    }
 
     /** Returns a call that a master makes on its own behalf. The body is JSON or empty. */
     public static ApiCall internal(
@@ -117,16 +131,13 @@ public record ApiCall(
         return OptionalLong.of(Long.parseLong(plain));
     }
 
-    /** Reads the JSON body into a request record, or refuses it naming the field at fault. */
-    public <R extends Record> R body(Class<R> type) {
-        return RequestBinder.read(request().json(), type);
-    }
-
     /**
-     * Like {@link #body}, for a request that a node sends. It ignores unknown fields: an upgrade reaches the active
-     * master last, so the node may run the next release.
+     * Reads the JSON body into a request record, or refuses it naming the field at fault. An endpoint for nodes ignores
+     * unknown fields: an upgrade reaches the active master last, so the node may run the next release.
      */
-    public <R extends Record> R nodeBody(Class<R> type) {
-        return RequestBinder.readIgnoringUnknown(request().json(), type);
+    public <R extends Record> R body(Class<R> type) {
+        return forNodes
+                ? RequestBinder.readIgnoringUnknown(request.json(), type)
+                : RequestBinder.read(request.json(), type);
     }
 }

@@ -46,10 +46,20 @@ public record ApiEndpoint(
                         && (doc.has(EndpointDoc.Trait.FOR_RESELLERS) || isBelowUser()));
     }
 
-    /** Calls the handler. Below a user, a reseller's call is bound to the id of a user whom they own. */
+    /** Calls the handler. */
     ApiResponse handle(ApiCall call, StoreReader reader) {
+        return handler.handle(new ApiCall(
+                call.request(),
+                variables(call, reader),
+                call.authenticatedCaller(),
+                call.requestId(),
+                doc.has(EndpointDoc.Trait.FOR_NODES)));
+    }
+
+    /** Below a user, a reseller's call is bound to the id of a user whom they own. */
+    private Map<String, String> variables(ApiCall call, StoreReader reader) {
         if (!isBelowUser() || !call.caller().actor().isReseller()) {
-            return handler.handle(call);
+            return call.variables();
         }
         Map<String, String> variables = new HashMap<>(call.variables());
         variables.put(
@@ -58,7 +68,7 @@ public record ApiEndpoint(
                         .actor()
                         .find(reader.reading(call.request()).resources(), VpnKinds.USER, call.variable("user"))
                         .id());
-        return handler.handle(new ApiCall(call.request(), variables, call.authenticatedCaller(), call.requestId()));
+        return variables;
     }
 
     private boolean isBelowUser() {

@@ -39,7 +39,7 @@ public record EndpointDoc(
         ANY_SCOPE,
         /** Resellers may call it, because it shows and changes only what the caller sees. */
         FOR_RESELLERS,
-        /** Only nodes call it, so it is not in the public document. */
+        /** Only nodes call it, so it is not in the public document, and it ignores unknown fields and parameters. */
         FOR_NODES
     }
 

@@ -39,7 +39,7 @@ record ParsedJoinRequest(
 
     /** Reads a request. */
     static ParsedJoinRequest of(ApiCall call, Resources resources, IdGenerator ids) {
-        var body = call.nodeBody(JoinClusterRequest.class);
+        var body = call.body(JoinClusterRequest.class);
         String secretId = body.secretId();
         JoinSecret secret = JoinSecret.parse(body.secret());
         SigningRequest signing = SigningRequest.read(base64(body.signingRequest()));
