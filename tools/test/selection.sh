@@ -47,10 +47,11 @@ as_jobs() {
 }
 
 # slowest_first FILE: sorts jobs by the results of an earlier run, so that no slow job starts last.
-# Jobs that the file does not know come first.
+# Jobs that the file does not know come first, and among those the ones with the most classes.
 slowest_first() {
     awk -v file="$1" 'BEGIN { while ((getline < file) > 0) seconds[$1] = $3 }
-        { print ($1 in seconds ? seconds[$1] : 99999), $0 }' | sort -k1,1rn -k2,2 | cut -d' ' -f2-
+        { print ($1 in seconds ? seconds[$1] : 99999 + NF), $0 }' |
+        sort -k1,1rn -k2,2 | cut -d' ' -f2-
 }
 
 # changed_files REVISION: the files that differ since this branch left it, untracked ones included.

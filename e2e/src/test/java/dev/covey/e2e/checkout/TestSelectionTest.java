@@ -67,6 +67,12 @@ final class TestSelectionTest {
     }
 
     @Test
+    void withoutEarlierResultsTheJobWithTheMostClassesStartsFirst() {
+        assertThat(lines("printf '%s\\n' 'acceptance/A e2e A' 'unit/master master B C' | slowest_first /dev/null"))
+                .containsExactly("unit/master master B C", "acceptance/A e2e A");
+    }
+
+    @Test
     void aChangedClassSelectsTheTestsThatReachIt() {
         assertThat(lines("$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1"
                         + " tools/test/Affected.java ."
