@@ -30,6 +30,10 @@ final class EgressTest {
             "$@" dev.covey.agent.vpn.xray.EgressScenario
             """;
 
+    /** Optimizes cryptography, because each of hundreds of connections makes a handshake with the masquerade site. */
+    private static final Path JIT =
+            Path.of("../node/src/main/package/share/jit").toAbsolutePath();
+
     @TempDir
     Path directory;
 
@@ -48,7 +52,8 @@ final class EgressTest {
                         NETWORK,
                         "sh",
                         System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
+                        "@" + JIT + ".options",
+                        "-XX:CompilerDirectivesFile=" + JIT + ".json",
                         "-XX:-UsePerfData",
                         "-cp",
                         System.getProperty("java.class.path"))

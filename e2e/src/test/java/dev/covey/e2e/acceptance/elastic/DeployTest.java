@@ -100,8 +100,7 @@ final class DeployTest {
         push(SERVE.formatted("one"));
         assertThat(apply(SHOP, "a")).contains("1 updated").endsWith("exit 0\n");
         assertThat(page(8000)).isEqualTo("one a");
-        String request = "curl -s -m 20 -o /dev/null -w \"%{http_code}\\n\" " + worker.address() + ":8000";
-        master.start("client", "sh -c 'while sleep 0.1; do %s; done >/root/codes'".formatted(request));
+        startClient(8000, 20, "%{http_code}", "codes");
         assertThat(apply(SHOP, "a"))
                 .contains("; 0 KiB of it were new", "1 unchanged")
                 .endsWith("exit 0\n");
@@ -217,9 +216,7 @@ final class DeployTest {
     @Test
     @Order(11)
     void theSiteKeepsItsFilesAndItsRequestsThroughAGoodAndABadVersion() {
-        String request =
-                "curl -s -m 100 -o /dev/null -w \"%{http_code} %{time_total}\\n\" " + worker.address() + ":8001";
-        master.start("visitor", "sh -c 'while sleep 0.1; do %s; done >/root/visits'".formatted(request));
+        startClient(8001, 100, "%{http_code} %{time_total}", "visits");
         push(SERVE.formatted("two"), WITH_DATA);
         assertThat(covey("apply -f /root/shop.yaml")).endsWith("exit 0\n");
         System.out.println("The longest request: " + master.run("sort -k2 -n /root/visits | tail -n 1"));
@@ -335,5 +332,16 @@ final class DeployTest {
     private String page(int port) {
         return master.run("curl -sS -m 20 %s:%d".formatted(worker.address(), port))
                 .strip();
+    }
+
+    /**
+     * Requests a page ten times a second, each time on a new connection, and writes a line for each request to a file
+     * in /root. One curl sends all requests, because its start costs far more than a request does.
+     */
+    private void startClient(int port, int timeoutSeconds, String lineFormat, String file) {
+        master.start(file, """
+                stdbuf -oL curl -s --rate 10/s -m %d -H 'Connection: close' -w '%s\\n' \
+                    -o /dev/null '%s:%d/?[1-20000]' >/root/%s
+                """.formatted(timeoutSeconds, lineFormat, worker.address(), port, file));
     }
 }
