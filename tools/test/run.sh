@@ -215,6 +215,7 @@ dev_test() {
     fi
     [ ${#chosen[@]} != 0 ] || chosen=("${all_layers[@]}")
     classes=$(test_classes "$excluded_tags" | only "${chosen[@]}")
+    [ -z "$part" ] || slow_seconds=2700
     # A thousand kills alone take most of an hour.
     [ $long = no ] || job_limit_seconds=14400 slow_seconds=14400
     mkdir -p build && exec 8>build/test.lock

@@ -38,14 +38,15 @@ public record MigrationComparison(Waits covey, long plainWait) {
             GuestLab lab = new GuestLab(machines, true);
             List<LabHost> workers = lab.workers("one", "two");
             long plainWait = withQemuAlone(lab, workers, roundTrips);
+            startGuests(lab);
             result.add(new MigrationComparison(withCovey(lab, workers, roundTrips), plainWait));
         });
         return result.getFirst();
     }
 
-    /** Leaves the virtual machine "vm" running on the first worker, at 10.77.0.100. */
+    /** Migrates the virtual machine of {@link #startGuests}, and leaves it running on the first worker. */
     public static Waits withCovey(GuestLab lab, List<LabHost> workers, int roundTrips) {
-        String address = prepare(lab);
+        String address = privateAddress(lab);
         try (EchoConnection bridged = EchoConnection.open(lab.machines, lab.master, "", "10.77.0.100");
                 EchoConnection routed = EchoConnection.open(lab.machines, lab.master, IN_CONTAINER, address)) {
             long pause = 0;
@@ -62,7 +63,8 @@ public record MigrationComparison(Waits covey, long plainWait) {
         }
     }
 
-    private static String prepare(GuestLab lab) {
+    /** Starts the virtual machine "vm" on the worker "one", at 10.77.0.100, and a container in its network. */
+    public static void startGuests(GuestLab lab) {
         lab.covey("network create back");
         lab.covey("instance create vm %s --network back --node one".formatted(GuestLab.TINY));
         lab.covey("instance create client --image web --network back --node master -- sleep 1d");
@@ -71,9 +73,11 @@ public record MigrationComparison(Waits covey, long plainWait) {
         lab.covey("instance update vm --bridge vmbr0");
         lab.awaitExec("vm", "ip address replace 10.77.0.100/24 dev eth1 && ip link set eth1 up");
         lab.exec("vm", WRITER);
-        String address = lab.api("instances/vm").path("address").asString();
-        lab.awaitExec("client", "busybox timeout 5 busybox wget -qO - http://%s/".formatted(address));
-        return address;
+        lab.awaitExec("client", "busybox timeout 5 busybox wget -qO - http://%s/".formatted(privateAddress(lab)));
+    }
+
+    private static String privateAddress(GuestLab lab) {
+        return lab.api("instances/vm").path("address").asString();
     }
 
     private static long withQemuAlone(GuestLab lab, List<LabHost> workers, int roundTrips) throws IOException {

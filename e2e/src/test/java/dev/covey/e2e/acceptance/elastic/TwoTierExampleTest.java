@@ -33,6 +33,7 @@ import tools.jackson.databind.JsonNode;
  * Follows the README of {@code examples/two-tier}, with real Django and PostgreSQL, while clients count every request.
  */
 @Tag("acceptance")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class TwoTierExampleTest {
 

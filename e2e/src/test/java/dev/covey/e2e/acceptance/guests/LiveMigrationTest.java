@@ -22,8 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class LiveMigrationTest {
 
-    private static final int ROUND_TRIPS = 10;
-
     private static final String LINES_ON_DISK =
             "sync; echo 3 >/proc/sys/vm/drop_caches; awk '$1 != NR { exit 1 } END { print NR }'" + " /data/lines";
 
@@ -33,19 +31,31 @@ final class LiveMigrationTest {
     static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<>(machines -> {
         GuestLab lab = new GuestLab(machines, true);
         workers = lab.workers("one", "two");
+        MigrationComparison.startGuests(lab);
         return lab;
     });
 
     @Test
     @Order(1)
     void noConnectionBreaksAndNoWriteIsLost() {
-        GuestLab lab = CLUSTER.get();
-        System.out.println(MigrationComparison.withCovey(lab, workers, ROUND_TRIPS));
-        assertThat(Integer.parseInt(lab.exec("vm", LINES_ON_DISK))).isGreaterThan(ROUND_TRIPS);
+        migrateThereAndBack(2);
     }
 
     @Test
     @Order(2)
+    @Tag("long")
+    void noConnectionBreaksAndNoWriteIsLostInTwentyMigrations() {
+        migrateThereAndBack(10);
+    }
+
+    private static void migrateThereAndBack(int roundTrips) {
+        GuestLab lab = CLUSTER.get();
+        System.out.println(MigrationComparison.withCovey(lab, workers, roundTrips));
+        assertThat(Integer.parseInt(lab.exec("vm", LINES_ON_DISK))).isGreaterThan(roundTrips);
+    }
+
+    @Test
+    @Order(3)
     void anImpossibleMigrationIsRefusedBeforeItStarts() {
         GuestLab lab = CLUSTER.get();
         LabHost source = workers.getFirst();
@@ -62,7 +72,7 @@ final class LiveMigrationTest {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void aGuestLeavesADrainedWorker() {
         GuestLab lab = CLUSTER.get();
         lab.exec("vm", "echo early >/data/snapshot");
@@ -83,7 +93,7 @@ final class LiveMigrationTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void aStoppedGuestMovesWithItsSnapshot() {
         GuestLab lab = CLUSTER.get();
         lab.covey("instance stop vm");
