@@ -19,13 +19,17 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs what the documents tell people to type, in the order in which they are read. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class DocumentedCommandsTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -41,6 +45,10 @@ final class DocumentedCommandsTest {
             "docs/command-line.md",
             "docs/troubleshooting.md",
             "docs/servers.md");
+
+    /** How many documents of that order a newcomer needs to serve the first VPN user. */
+    private static final int FIRST_DOCUMENTS = 3;
+
     private static final Duration BOUND = Duration.ofMinutes(3);
     private static final Duration READY = Duration.ofMinutes(5);
     private static final String END = "exit=";
@@ -108,14 +116,22 @@ final class DocumentedCommandsTest {
         }
     }
 
-    static List<Step> steps() throws IOException {
+    static List<Step> firstSteps() throws IOException {
+        return steps(documents().subList(0, FIRST_DOCUMENTS), List.of());
+    }
+
+    static List<Step> furtherSteps() throws IOException {
+        return steps(documents().stream().skip(FIRST_DOCUMENTS).toList(), comparisons());
+    }
+
+    private static List<Step> steps(List<Path> documents, List<Path> comparisons) throws IOException {
         List<FencedCodeBlock> run = new ArrayList<>();
-        for (Path document : documents()) {
+        for (Path document : documents) {
             FencedCodeBlock.of(document).stream().filter(FencedCodeBlock::run).forEach(run::add);
         }
         List<Step> steps = new ArrayList<>();
         run.stream().filter(f -> !f.has("last")).map(Step::new).forEach(steps::add);
-        for (Path document : comparisons()) {
+        for (Path document : comparisons) {
             ComparisonRow.of(document).stream()
                     .flatMap(row -> row.commands().stream())
                     .forEach(command -> steps.add(new Step(command, false, stage -> stage.compare(command))));
@@ -124,11 +140,25 @@ final class DocumentedCommandsTest {
         return steps;
     }
 
-    /** One wrong document does not hide the next; without a cluster there is no next. */
     @ParameterizedTest(name = "{0}")
-    @MethodSource("steps")
+    @MethodSource("firstSteps")
+    @Order(1)
     @Tag("acceptance")
-    void everyCommandDoesWhatItsDocumentSays(Step step) {
+    void theFirstCommandsDoWhatTheirDocumentsSay(Step step) {
+        run(step);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("furtherSteps")
+    @Order(2)
+    @Tag("acceptance")
+    @Tag("long")
+    void everyFurtherCommandDoesWhatItsDocumentSays(Step step) {
+        run(step);
+    }
+
+    /** One wrong document does not hide the next; without a cluster there is no next. */
+    private static void run(Step step) {
         Stage stage = CLUSTER.get();
         try {
             step.action().accept(stage);

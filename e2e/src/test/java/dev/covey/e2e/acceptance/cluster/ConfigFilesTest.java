@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * under systemd where the machine allows it.
  */
 @Tag("acceptance")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConfigFilesTest {
     private static final Duration BOUND = Duration.ofMinutes(3);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The status commands run as processes on masters and a worker while things break. */
 @Tag("acceptance")
+@Tag("long")
 @Tag("shared")
 final class DoctorOnHostsTest {
 

@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Joining between real machines: what is in the way, who decides, and who dies meanwhile. */
 @Tag("acceptance")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class JoiningTest {
 

@@ -84,6 +84,7 @@ final class MigrationFaultsTest {
 
     @Test
     @Order(3)
+    @Tag("long")
     void aCancelledMigrationLeavesTheGuestOnTheSource() {
         CLUSTER.get().interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
         CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
@@ -91,12 +92,14 @@ final class MigrationFaultsTest {
 
     @Test
     @Order(4)
+    @Tag("long")
     void aMigrationContinuesAfterTheMasterRestarts() {
         CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
     }
 
     @Test
     @Order(5)
+    @Tag("long")
     void aMigrationContinuesAfterTheMasterPauses() {
         CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.MASTER_PAUSED);
     }

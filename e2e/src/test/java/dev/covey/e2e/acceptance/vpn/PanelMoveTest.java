@@ -37,6 +37,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Moves the databases of the real panels to one server, in turn, and uses what their users hold. */
 @Tag("acceptance")
+@Tag("long")
 final class PanelMoveTest {
     private static final Path SAMPLES =
             Path.of("../importer/src/test/panels").toAbsolutePath().normalize();
