@@ -3,8 +3,7 @@
 # log, its JUnit reports and its result ("STATUS SECONDS") in build/test/LAYER/NAME. Expects $root.
 
 results=$root/build/test
-# It ends a job that hangs. On two slow cores, the longest jobs take 1,000 seconds.
-job_limit_seconds=1800
+job_limit_seconds=1200
 failure_lines=200
 repeatable=${BASH_SOURCE[0]%/*}/repeatable.txt
 

@@ -34,9 +34,9 @@ job_slots() {
 junit_job() {
     local job=$1 module=$2 share=() compiler=() system=() jit=$root/node/src/main/package/share/jit
     shift 2
-    # Their four and more members need most of a core just to poll each other, so their sessions
-    # get the weight of two and a half jobs.
-    [[ $job != @(store/store|acceptance/@(Availability|MasterChurn)Test) ]] ||
+    # Their four and more members need most of a core just to poll each other, and the nodes of
+    # ElasticTest compete with its busy containers. So their sessions get the weight of 2.5 jobs.
+    [[ $job != @(store/store|acceptance/@(Availability|Elastic|MasterChurn)Test) ]] ||
         share=(sh -c '{ echo -4 >/proc/self/autogroup; } 2>/dev/null; exec "$@"' -)
     # These spend much of their time on handshakes, signatures and password hashes.
     [[ $job != @(unit/@(agent|cli|master|node|pki|wire)|*/store) ]] ||

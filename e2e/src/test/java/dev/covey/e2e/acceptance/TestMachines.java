@@ -30,9 +30,7 @@ import tools.jackson.databind.JsonNode;
 /** What the acceptance tests put on their hosts. */
 public final class TestMachines {
 
-    /** Ends a command that hangs, with exit code 137. A roll-out on a busy machine takes more than two minutes. */
-    private static final Duration BOUND = Duration.ofMinutes(5);
-
+    private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
     private static final int TAIL = 6000;
 
