@@ -265,19 +265,21 @@ final class InstanceLifecycle {
             lastExit = Optional.of(dependencies.exits().exit(ExitReason.DISK_QUOTA, code, overQuota.get()));
             throw new InstanceException(lastExit.get().message());
         }
+        started = true; // also if the update fails, because it keeps running then
         awaitsImage = one.hasMachine() && !loadImage(one); // a new ISO is inserted at once
         details = engine.update(one);
         if (details.afterRestart().contains(InstanceEngine.Details.VERSION)) {
+            started = false; // an end of the present version is no failure of the next
             return replace(one, neighbours, now);
         }
         if (details.restart()) {
+            started = false;
             dependencies.boot().forget(one.getId());
             noteStop(ExitReason.SECRET_CHANGED, "It was restarted with a secret's new value");
             EngineCall stop = () -> engine.stop(one.getId(), one.getShutdownSeconds());
             return begin(one, ItemStatus.State.ACTIVE, "Restarting with a secret's new value.", stop, neighbours, now);
         }
         dependencies.boot().settled(one, now);
-        started = true;
         boolean changesIso = one.hasMachine() && details.afterRestart().contains("image");
         ranVersion = one.getVersion();
         health.step(one, now);

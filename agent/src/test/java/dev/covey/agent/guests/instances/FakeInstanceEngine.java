@@ -15,6 +15,7 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher {
     boolean delivered;
     String error = "";
     boolean portTaken;
+    boolean updatesFail;
     int stops;
     Optional<InstanceItem> newer = Optional.empty();
     InstanceItem updated = InstanceItem.getDefaultInstance();
@@ -71,7 +72,10 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher {
     }
 
     @Override
-    public Details update(InstanceItem instance) {
+    public Details update(InstanceItem instance) throws InstanceException {
+        if (updatesFail) {
+            throw new InstanceException("The engine did not answer in time.");
+        }
         updated = instance;
         return Details.NONE;
     }

@@ -77,6 +77,26 @@ final class InstanceExitCauseTest extends ReconcilerFixture {
         assertThat(report.current().getItems(0).getExit().getReason()).isEqualTo(reason);
     }
 
+    @ParameterizedTest
+    @CsvSource({"always, false, failed", "never, false, stopped", "always, true, active", "never, true, stopped"})
+    void aCrashAfterAFailedUpdateIsReportedAndFollowsTheRestartPolicy(String policy, boolean agentDies, String state) {
+        Item.Builder item = item(true).toBuilder();
+        item.getInstanceBuilder().setRestartPolicy(policy);
+        engine.delivered = true;
+        want(item.build());
+        step();
+        engine.updatesFail = true;
+        assertThat(step()).isEqualTo("failed");
+
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 137));
+        if (agentDies) {
+            startAgent("first-boot");
+        }
+
+        assertThat(step()).isEqualTo(state);
+        assertThat(report.current().getItems(0).getExit().getReason()).isEqualTo("SIGNAL");
+    }
+
     /** The application handles the watchdog's signal, and exits with code 0 after the masters are back. */
     @ParameterizedTest
     @ValueSource(strings = {"", "onFailure", "never"})
