@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import jdk.net.ExtendedSocketOptions;
@@ -123,8 +124,12 @@ final class QemuMachine {
                 group, running, code > 0 ? code : -1, killedFor.orElse(InstanceExit.ExitReason.QEMU_FAILED));
     }
 
-    /** A process loses its working directory shortly before it can be reaped. */
+    /** A process loses its working directory before it can be reaped, which takes long on a busy disk. */
     private static int exitCode(Process ending) {
+        OptionalInt failure = ManagedDaemon.failureBeforeReaping(ending.toHandle());
+        if (failure.isPresent()) {
+            return failure.getAsInt();
+        }
         try {
             return ending.waitFor(1, TimeUnit.SECONDS) ? ending.exitValue() : -1;
         } catch (InterruptedException e) {

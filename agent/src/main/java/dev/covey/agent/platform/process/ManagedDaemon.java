@@ -158,6 +158,24 @@ public final class ManagedDaemon {
         }
     }
 
+    /**
+     * Returns the exit code of a process that has failed and was not reaped yet, in the form of
+     * {@link Process#exitValue}. A process cannot be reaped until each of its threads has finished its disk I/O.
+     *
+     * @return empty if the process is running, has succeeded or is gone
+     */
+    public static OptionalInt failureBeforeReaping(ProcessHandle process) {
+        try {
+            int status = Integer.parseInt(stat(process)[49].strip()); // exit_code, in the form of waitpid(2)
+            int signal = status & 0x7f;
+            return status == 0 || !process.isAlive()
+                    ? OptionalInt.empty()
+                    : OptionalInt.of(signal == 0 ? status >> 8 : 128 + signal);
+        } catch (IOException e) {
+            return OptionalInt.empty();
+        }
+    }
+
     /** Returns the fields of proc_pid_stat(5) after the program's name. */
     private static String[] stat(ProcessHandle process) throws IOException {
         Path file = Path.of("/proc", Long.toString(process.pid()), "stat");

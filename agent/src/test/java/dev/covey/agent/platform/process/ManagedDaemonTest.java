@@ -11,10 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ManagedDaemonTest {
     @TempDir
@@ -55,6 +58,24 @@ final class ManagedDaemonTest {
         daemon("one").remove();
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
         assertThat(parent).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill -9 $$, 137", "exit 7, 7"})
+    void theExitCodeIsKnownBeforeAProcessIsReaped(String end, int code) throws Exception {
+        // The child ends once its parent has become a program that never reaps it.
+        String script = "sh -c 'until grep -q sleep /proc/$PPID/comm; do sleep 0.1; done; %s' & exec sleep 120";
+        Process neglectful = new ProcessBuilder("sh", "-c", script.formatted(end)).start();
+        try {
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(neglectful.children().map(ManagedDaemon::failureBeforeReaping))
+                            .containsExactly(OptionalInt.of(code)));
+            assertThat(ManagedDaemon.failureBeforeReaping(neglectful.toHandle()))
+                    .isEmpty();
+        } finally {
+            neglectful.children().forEach(ProcessHandle::destroyForcibly);
+            neglectful.destroyForcibly();
+        }
     }
 
     private ManagedDaemon daemon(String name) {

@@ -25,7 +25,8 @@ final class VirtualMachineTest {
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
 
     @RegisterExtension
-    static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<>(machines -> new GuestLab(machines, true));
+    static final ClassCluster<GuestLab> CLUSTER =
+            new ClassCluster<>(machines -> new GuestLab(machines, true)).skipAfterFailure();
 
     @Test
     @Order(1)
@@ -200,12 +201,13 @@ final class VirtualMachineTest {
     }
 
     private static void awaitExit(GuestLab lab, String message) {
-        VpnTestCluster.until(
-                message,
-                () -> lab.api("instances/vm")
-                        .at("/status/lastExit/message")
-                        .asString("")
-                        .equals(message));
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(lab.api("instances/vm")
+                                .at("/status/lastExit/message")
+                                .asString(""))
+                        .isEqualTo(message));
     }
 
     @Test
