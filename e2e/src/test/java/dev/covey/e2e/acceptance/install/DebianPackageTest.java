@@ -7,6 +7,7 @@ import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.HostCondition;
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.node.fixtures.ShellRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.MethodOrderer;
@@ -23,7 +24,7 @@ final class DebianPackageTest {
     private static final Duration BOUND = Duration.ofMinutes(3);
     private static final String AGENT = "cat /var/lib/covey/run/ready";
 
-    record Worker(LabHost host, String install) {}
+    record Worker(LabHost host, String install, LabHost master) {}
 
     @RegisterExtension
     static final ClassCluster<Worker> CLUSTER = new ClassCluster<Worker>(DebianPackageTest::start).skipAfterFailure();
@@ -85,6 +86,22 @@ final class DebianPackageTest {
         assertThat(worker.run("ls /var/lib /usr/lib /opt | grep covey; :")).isEmpty();
     }
 
+    @Test
+    @Order(5)
+    void aNodeThatRunsFromACheckoutIsOfferedThePackage() {
+        Worker worker = CLUSTER.get();
+        LabHost master = worker.master();
+        master.run("mkdir -p /root/packages");
+        ShellRunner.must(
+                "cp",
+                "-rT",
+                worker.host().path("/root/packages").toString(),
+                master.path("/root/packages").toString());
+
+        assertThat(master.run(BOUND, worker.install())).contains("keeps running from /", "run 'covey upgrade'");
+        assertThat(master.path("/usr/lib/covey/cache/release/SHA256SUMS")).exists();
+    }
+
     private static Worker start(TestMachines machines) {
         LabHost master = machines.host("master", 1);
         LabHost worker = machines.host("worker", 2, HostCondition.DEBIAN_13);
@@ -99,6 +116,6 @@ final class DebianPackageTest {
                 "covey join --service --node-name worker  " + machines.value(master, "join-info --purposes vpn"));
         machines.covey(master, "inbound create door --node worker --port 443 --masquerade 10.77.0.1:443");
         until("Xray listens", () -> !worker.run("ss -Hltn sport = 443").isBlank());
-        return new Worker(worker, install);
+        return new Worker(worker, install, master);
     }
 }
