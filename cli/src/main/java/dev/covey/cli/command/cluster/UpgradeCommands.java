@@ -126,19 +126,22 @@ public final class UpgradeCommands implements Runnable {
 
     /** A node can be healthy although its version cannot read every row. */
     private void requireReadableRows(String target) {
-        int unreadable;
-        try {
-            unreadable = Api.ResourceList.of(connection.client().get(ApiRequests.of(RepairCommands.ROWS)))
-                    .itemsJson()
-                    .size();
-        } catch (CliException e) {
-            return; // the token may cover only upgrades, and the alarm remains
-        }
+        int unreadable = unreadableRows(connection);
         if (unreadable > 0) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "The nodes run Covey %s, but the active master cannot read %s. See 'covey repair list', or return to the other version."
+                    "The change to Covey %s has ended, but the active master cannot read %s. See 'covey repair list', or return to the other version."
                             .formatted(target, PluralForms.count(unreadable, "stored row")));
+        }
+    }
+
+    private static int unreadableRows(GlobalOptions options) {
+        try {
+            return Api.ResourceList.of(options.client().get(ApiRequests.of(RepairCommands.ROWS)))
+                    .itemsJson()
+                    .size();
+        } catch (CliException e) {
+            return 0; // the token may cover only upgrades, and the alarm remains
         }
     }
 
@@ -161,6 +164,9 @@ public final class UpgradeCommands implements Runnable {
                     state.hasOperation()
                             ? "An upgrade is running: covey operation show " + CellFormatter.text(state.operation())
                             : levelText(state));
+            if (unreadableRows(options) > 0) {
+                output.note("Some stored rows are unreadable, so nodes may be missing here. See 'covey repair list'.");
+            }
         }
     }
 

@@ -153,6 +153,10 @@ record UpgradePlanner(
 
     private List<String> notes(List<String> changing) {
         List<String> notes = new ArrayList<>();
+        state.unreadableNodes()
+                .forEach(name -> notes.add(
+                        "Node '%s' is left out, because its row is unreadable. See 'covey repair list', and upgrade it afterwards."
+                                .formatted(name)));
         if (quorum.voters().size() < 3) {
             notes.add("With fewer than three votes, the API is unavailable while a master restarts.");
         }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.model.Key;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -27,6 +28,13 @@ record UpgradeState(Resources resources) {
         return resources.list(CoreKinds.NODE).stream()
                 .filter(node -> state(node) != NodeStatus.State.REMOVED)
                 .toList();
+    }
+
+    /** Returns the names of the nodes that {@link #nodes} lacks. They block no upgrade, which may be their cure. */
+    Stream<String> unreadableNodes() {
+        return resources.view().ids(CoreKinds.NODE).stream()
+                .filter(id -> resources.getIfReadable(CoreKinds.NODE, id).isEmpty())
+                .map(id -> resources.indexedName(new Key(CoreKinds.NODE, id)).orElse(id));
     }
 
     static NodeStatus.State state(Resource<NodeSpec, NodeStatus> node) {
