@@ -1,6 +1,7 @@
 package dev.covey.wire;
 
 import com.google.protobuf.ByteString;
+import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.NodeLink;
@@ -78,9 +79,16 @@ public final class MastersList {
         return Json.text(JsonForm.of(list));
     }
 
-    /** Reads what {@link #text} wrote. */
+    /** Reads what {@link #text} wrote to a node's disk, or throws a {@link ProblemException} with the remedy. */
     public static Masters parse(String text) {
-        return StoredJson.read(Json.utf8(text), JsonForm.class).list();
+        try {
+            return StoredJson.read(Json.utf8(text), JsonForm.class).list();
+        } catch (ProblemException | IllegalArgumentException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "data_directory_damaged",
+                            "masters.json in the data directory is damaged. Copy it from another node. If there is none, delete it."));
+        }
     }
 
     @StoredAt("file/masters")

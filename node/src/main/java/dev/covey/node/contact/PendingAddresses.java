@@ -3,7 +3,6 @@ package dev.covey.node.contact;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.NodeLink;
-import dev.covey.model.json.StoredJson;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
@@ -54,8 +53,7 @@ public record PendingAddresses(DataDirectory directory) {
         Map<String, Change> all = new TreeMap<>();
         try (Stream<Path> files = Files.list(directory.pendingAddresses())) {
             files.filter(file -> file.toString().endsWith(SUFFIX))
-                    .flatMap(file -> SecretFile.read(file, MAX_BYTES).stream())
-                    .map(json -> StoredJson.read(json, Change.class))
+                    .flatMap(file -> SecretFile.readJson(file, MAX_BYTES, Change.class).stream())
                     .forEach(change -> all.put(change.node(), change));
         } catch (NoSuchFileException e) {
             // Nothing was ever recorded.

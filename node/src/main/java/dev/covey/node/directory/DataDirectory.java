@@ -427,8 +427,8 @@ public final class DataDirectory {
         } catch (ProblemException e) {
             throw new ProblemException(new Problem.Failed(
                     "data_directory_damaged",
-                    "%s is damaged: %s Restore the file from a copy. Otherwise move %s aside and run 'covey join' again, or 'covey backup restore' on the only master."
-                            .formatted(nodeFile(), e.getMessage(), root)));
+                    "%s is damaged: %s If a newer Covey wrote it, run that version. Or restore the file from a copy. Otherwise move %s aside and run 'covey join' again, or 'covey backup restore' on the only master."
+                            .formatted(nodeFile(), e.problem().message(), root)));
         }
     }
 

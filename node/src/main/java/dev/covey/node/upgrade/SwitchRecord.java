@@ -1,7 +1,6 @@
 package dev.covey.node.upgrade;
 
 import dev.covey.model.StoredAt;
-import dev.covey.model.json.StoredJson;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ record SwitchRecord(
     private static final int MAX_BYTES = 256 << 10;
 
     static Optional<SwitchRecord> read(DataDirectory directory) {
-        return SecretFile.read(file(directory), MAX_BYTES).map(json -> StoredJson.read(json, SwitchRecord.class));
+        return SecretFile.readJson(file(directory), MAX_BYTES, SwitchRecord.class);
     }
 
     private static Path file(DataDirectory directory) {

@@ -72,6 +72,18 @@ public final class SecretFile {
         }
     }
 
+    /** Like {@link #read}, for what {@link #writeJson} wrote. The problem of a damaged file names that file. */
+    public static <T> Optional<T> readJson(Path file, int most, Class<T> type) {
+        Optional<byte[]> content = read(file, most);
+        try {
+            return content.map(json -> StoredJson.read(json, type));
+        } catch (ProblemException e) {
+            throw new ProblemException(new Problem.Failed(
+                    "file_not_read",
+                    "%s is unreadable. %s".formatted(file, e.problem().message())));
+        }
+    }
+
     /** The file's content as UTF-8 text, or empty if there is no such file. */
     public static Optional<String> readText(Path file, int most) {
         return read(file, most).map(bytes -> new String(bytes, StandardCharsets.UTF_8));

@@ -1,7 +1,9 @@
 package dev.covey.pki.secretfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.model.StoredAt;
 import dev.covey.pki.ProblemAssertions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +43,19 @@ class SecretFileTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(SecretFile.readText(file, 100)).contains("x");
         assertThat(modeOf(file)).isEqualTo("rw-------");
+    }
+
+    @StoredAt("file/example")
+    record Example(int number) {}
+
+    @Test
+    void theProblemOfADamagedRecordNamesItsFile() {
+        Path file = directory.resolve("example.json");
+        SecretFile.writeJson(file, new Example(7));
+        assertThat(SecretFile.readJson(file, 100, Example.class)).contains(new Example(7));
+        SecretFile.write(file, "{");
+        assertThatThrownBy(() -> SecretFile.readJson(file, 100, Example.class))
+                .hasMessageContaining(file + " is unreadable. The JSON");
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.model.StoredAt;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.StoredJson;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.VolumeItem;
@@ -77,8 +76,8 @@ record DeclaredVolumes(Path directory) {
 
     /** Returns the recorded volumes of an instance. */
     List<EngineVolume> of(String instance) {
-        return SecretFile.read(file(instance), MAX_BYTES)
-                .map(json -> List.of(StoredJson.read(json, EngineVolume[].class)))
+        return SecretFile.readJson(file(instance), MAX_BYTES, EngineVolume[].class)
+                .map(List::of)
                 .orElse(List.of());
     }
 

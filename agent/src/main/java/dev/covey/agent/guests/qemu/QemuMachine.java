@@ -6,7 +6,6 @@ import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.guests.InstanceExit;
-import dev.covey.model.json.StoredJson;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -154,8 +153,7 @@ final class QemuMachine {
     /** Returns the hardware of the running process. */
     VirtualHardware hardware() throws IOException {
         if (hardware.isEmpty()) {
-            hardware = SecretFile.read(directory.resolve("hardware.json"), MAX_FILE_BYTES)
-                    .map(json -> StoredJson.read(json, VirtualHardware.class));
+            hardware = SecretFile.readJson(directory.resolve("hardware.json"), MAX_FILE_BYTES, VirtualHardware.class);
         }
         return hardware.orElseThrow(
                 () -> new IOException("The record of the virtual machine's hardware is missing. Restart" + " it."));
