@@ -23,6 +23,7 @@ public final class FieldChecks {
             Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?|[0-9A-Fa-f:.]{2,45}");
 
     private static final ScopedValue<Predicate<Problem>> TOLERATED = ScopedValue.newInstance();
+    private static final ScopedValue<Boolean> MUST_PARSE = ScopedValue.newInstance();
 
     private FieldChecks() {}
 
@@ -31,9 +32,12 @@ public final class FieldChecks {
         return ScopedValue.where(TOLERATED, tolerated).call(work::get);
     }
 
-    /**
-     * Runs steps as one check, which ends at its first failure. Use it for a parser, which cannot continue after one.
-     */
+    /** Runs work on this thread. Within it, a text that does not {@linkplain #parses parse} is never tolerated. */
+    public static <T> T requiringParsableText(Supplier<T> work) {
+        return ScopedValue.where(MUST_PARSE, true).call(work::get);
+    }
+
+    /** Runs steps as one check, which ends at its first failure. Use it for steps that cannot continue after one. */
     public static void asOne(Runnable steps) {
         try {
             ScopedValue.where(TOLERATED, _ -> false).run(steps);
@@ -42,14 +46,32 @@ public final class FieldChecks {
         }
     }
 
-    /** Returns a text in the form that its parser prints. A stored text that the parser refuses stays as it is. */
-    public static String normalized(String text, Function<String, ?> parser) {
+    /**
+     * Validates a text that is parsed again at each use. A resource whose stored text fails is unreadable, because
+     * nothing could work with it. So a parser must never become stricter.
+     */
+    public static void parses(Supplier<?> parser) {
+        var _ = parsed(parser);
+    }
+
+    /** Like {@link #parses}, and returns the result for further checks; empty after a tolerated failure. */
+    public static <T> Optional<T> parsed(Supplier<T> parser) {
         try {
-            return tolerating(_ -> false, () -> String.valueOf(parser.apply(text)));
+            return Optional.of(tolerating(_ -> false, parser));
         } catch (ProblemException e) {
+            if (MUST_PARSE.isBound() && e.problem() instanceof Problem.Invalid invalid) {
+                // The parser's own message quotes the text, which may be a secret path.
+                throw new ProblemException(
+                        new Problem.Invalid(invalid.field(), "has a value that this version cannot parse."));
+            }
             fail(e.problem());
-            return text;
+            return Optional.empty();
         }
+    }
+
+    /** Like {@link #parses}, and returns the text in the form that its parser prints. */
+    public static String normalized(String text, Function<String, ?> parser) {
+        return parsed(() -> String.valueOf(parser.apply(text))).orElse(text);
     }
 
     private static void fail(Problem problem) {

@@ -32,6 +32,7 @@ public record ExposureSettings(
     public ExposureSettings {
         subscriptionUrls = subscriptionUrls.stream().distinct().toList();
         FieldChecks.maxCount("subscriptionUrls", subscriptionUrls.size(), MAX_URLS);
+        // Not FieldChecks.parses: without the row of the cluster itself, nobody could repair it.
         subscriptionUrls.forEach(url -> FieldChecks.asOne(() -> SubscriptionUrl.parse(url)));
         FieldChecks.range("subscriptionPort", subscriptionPort, 0, 65535);
         FieldChecks.require(

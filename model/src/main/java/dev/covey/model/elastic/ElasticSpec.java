@@ -71,7 +71,7 @@ public record ElasticSpec(
     public record Vpn(String route, String masquerade, boolean blockTorrents) {
         public Vpn {
             FieldChecks.id("vpnRoute", route);
-            FieldChecks.asOne(() -> HostPort.parse("masquerade", masquerade, 443));
+            FieldChecks.parses(() -> HostPort.parse("masquerade", masquerade, 443));
         }
     }
 

@@ -88,7 +88,8 @@ public record ScalingPolicy(
                 scaleInThreshold >= 0 && scaleInThreshold < scaleOutThreshold,
                 "scaleInThreshold",
                 "must be a fraction from 0 to less than the scale-out threshold, " + scaleOutThreshold + ".");
-        FieldChecks.asOne(() -> FieldChecks.range("scaleBy", capacityOf(scaleBy), 1, MAX_CAPACITY));
+        FieldChecks.parsed(() -> capacityOf(scaleBy))
+                .ifPresent(capacity -> FieldChecks.range("scaleBy", capacity, 1, MAX_CAPACITY));
         FieldChecks.that(
                 fixedSize == 0 || (fixedSize >= minSize && fixedSize <= maxSize),
                 "fixedSize",

@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
 import dev.covey.model.net.CidrBlock;
 import java.util.List;
@@ -30,6 +31,7 @@ public record InboundBlocking(
         blockedPorts = blocked.ports();
         blockedDomains = blocked.domains();
         allowedNetworks = List.copyOf(allowedNetworks);
+        allowedNetworks.forEach(network -> FieldChecks.parses(() -> CidrBlock.parse("allowedNetworks", network)));
         CidrBlock.checkAllowList("allowedNetworks", allowedNetworks);
     }
 }

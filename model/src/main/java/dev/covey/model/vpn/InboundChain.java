@@ -28,7 +28,7 @@ public record InboundChain(
         hopMasquerades = List.copyOf(hopMasquerades);
         FieldChecks.maxCount("hops", hops.size(), InboundHop.MAX);
         FieldChecks.maxCount("hopMasquerades", hopMasquerades.size(), InboundHop.MAX);
-        hopMasquerades.forEach(site -> FieldChecks.asOne(() -> HostPort.parse("hopMasquerades", site, 443)));
+        hopMasquerades.forEach(site -> FieldChecks.parses(() -> HostPort.parse("hopMasquerades", site, 443)));
         FieldChecks.require(Set.copyOf(hops).size() == hops.size(), "hops", "cannot name a worker twice.");
         FieldChecks.require(
                 hops.isEmpty() || hopMasquerades.size() <= 1 || hopMasquerades.size() == hops.size(),

@@ -101,6 +101,7 @@ public record InboundSettings(
         split.checkList(splitList);
         advertise = List.copyOf(advertise);
         checkNames(stack.security(), site.masquerade(), tls.serverNames());
+        advertise.forEach(text -> FieldChecks.parses(() -> AdvertisedAddress.parse(text, 443)));
         List<String> advertised = advertise;
         FieldChecks.asOne(
                 () -> checkAdvertised(advertised, stack, acceptedNames(tls.serverNames(), site.masquerade())));
@@ -139,7 +140,7 @@ public record InboundSettings(
 
         if (security == ProtocolStack.Security.REALITY) {
             FieldChecks.require(!masquerade.isEmpty(), "masquerade", "is required.");
-            FieldChecks.asOne(() -> HostPort.parse("masquerade", masquerade, 443));
+            FieldChecks.parses(() -> HostPort.parse("masquerade", masquerade, 443));
         } else {
             boolean tls = security == ProtocolStack.Security.TLS;
             FieldChecks.require(masquerade.isEmpty(), "masquerade", "is only for Reality.");

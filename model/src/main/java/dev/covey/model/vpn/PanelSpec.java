@@ -51,7 +51,7 @@ public record PanelSpec(
     public PanelSpec {
         urls = urls.stream().distinct().toList();
         FieldChecks.maxCount("urls", urls.size(), 32);
-        urls.forEach(url -> FieldChecks.asOne(() -> PanelUrl.parse(url)));
+        urls.forEach(url -> FieldChecks.parses(() -> PanelUrl.parse(url)));
         nodes = nodes.stream().distinct().toList();
         FieldChecks.maxCount("nodes", nodes.size(), 64);
     }

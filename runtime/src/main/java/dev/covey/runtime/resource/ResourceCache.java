@@ -1,5 +1,6 @@
 package dev.covey.runtime.resource;
 
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -92,7 +93,8 @@ public final class ResourceCache {
 
     private Resource<ResourceSpec, ResourceStatus> decode(Kind kind, StoreRow row, Optional<StoreRow> statusRow) {
         try {
-            var bare = row.decodeWith(json -> RowCodec.read(kind, json, row.modRevision(), faults::noteViolation));
+            var bare = row.decodeWith(json -> FieldChecks.requiringParsableText(
+                    () -> RowCodec.read(kind, json, row.modRevision(), faults::noteViolation)));
             Optional<ResourceStatus> status = statusRow.map(each -> each.decode(kind.statusType()));
             return new Resource<>(kind, bare.meta(), bare.spec(), status, bare.revision());
         } catch (UnreadableRowException e) {

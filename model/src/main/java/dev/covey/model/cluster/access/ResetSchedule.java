@@ -44,7 +44,7 @@ public sealed interface ResetSchedule {
     /** Validates the setting and returns it; empty for "never" or an empty string. */
     static Optional<String> checked(String field, Optional<String> setting) {
         Optional<String> schedule = setting.filter(text -> !text.isEmpty() && !text.equals("never"));
-        FieldChecks.asOne(() -> schedule.ifPresent(text -> parse(field, text)));
+        schedule.ifPresent(text -> FieldChecks.parses(() -> parse(field, text)));
         return schedule;
     }
 
