@@ -1,4 +1,15 @@
 package dev.covey.model;
 
+import java.util.Map;
+
 /** The desired state of a resource, as declared by its owner. Each implementation belongs to one {@link Kind}. */
-public interface ResourceSpec {}
+public interface ResourceSpec {
+
+    /**
+     * Returns the values, by field, that Covey has issued to this resource alone. No request can set them, so only the
+     * repair of a row checks them.
+     */
+    default Map<String, Object> uniqueFields() {
+        return Map.of();
+    }
+}

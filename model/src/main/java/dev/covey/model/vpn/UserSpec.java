@@ -6,6 +6,7 @@ import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.access.ResellerVisible;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -70,6 +71,11 @@ public record UserSpec(
                 .map(account -> newHash.equals(subscriptionHash) ? account : account.withoutLink());
         return new UserSpec(
                 number, settings, usedOffsetBytes, newCredential, newSubscription, newHash, planTerms, kept);
+    }
+
+    @Override
+    public Map<String, Object> uniqueFields() {
+        return Map.of("number", number, "subscriptionHash", subscriptionHash);
     }
 
     @Override

@@ -18,7 +18,6 @@ import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -164,8 +163,7 @@ public final class TransactionBuilder {
     public long nextNumber(String counter, long step) {
         String key = COUNTERS + counter;
         Optional<StoreRow> row = view.get(key);
-        long last = row.map(found -> Long.parseLong(new String(found.value(), StandardCharsets.UTF_8)))
-                .orElse(0L);
+        long last = row.map(StoreRow::decodeNumber).orElse(0L);
         expect(key, row.map(StoreRow::modRevision).orElse(0L));
         put(key, Json.utf8(Long.toString(last + step)));
         return last + step;

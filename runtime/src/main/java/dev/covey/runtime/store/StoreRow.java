@@ -1,8 +1,10 @@
 package dev.covey.runtime.store;
 
+import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.StoredJson;
 import dev.covey.runtime.keyspace.KeyValue;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Function;
 
@@ -29,6 +31,17 @@ public record StoreRow(String key, byte[] value, long createRevision, long modRe
      */
     public <T> T decode(Class<T> type) {
         return decodeWith(json -> StoredJson.read(json, type));
+    }
+
+    /** Like {@link #decode}, for a value that is a decimal number. */
+    public long decodeNumber() {
+        return decodeWith(digits -> {
+            try {
+                return Long.parseLong(new String(digits, StandardCharsets.UTF_8));
+            } catch (NumberFormatException e) {
+                throw new ProblemException(new Problem.Invalid("content", "must be a whole number."));
+            }
+        });
     }
 
     /** Like {@link #decode}, with a decoder that fails with a {@link ProblemException}. */

@@ -2,7 +2,6 @@ package dev.covey.master.cluster.administrators;
 
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -23,7 +22,7 @@ public record OwnedUsers(int users, long dataBytes, long trafficBytes) {
         return new OwnedUsers(
                 rows.size(),
                 rows.stream()
-                        .mapToLong(row -> Long.parseLong(new String(row.value(), StandardCharsets.UTF_8)))
+                        .mapToLong(StoreRow::decodeNumber)
                         .reduce(0, (sum, limit) -> sum + Math.min(limit, Long.MAX_VALUE - sum)),
                 OwnerTraffic.of(view, admin)
                         - QuotaPeriod.of(view, admin)

@@ -2,8 +2,8 @@ package dev.covey.master.cluster.administrators;
 
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The total weighted traffic, in bytes, that VPN users have used while an administrator owned them. It is stored in the
@@ -17,9 +17,7 @@ public final class OwnerTraffic {
     private OwnerTraffic() {}
 
     public static long of(StoreView view, String admin) {
-        return view.get(PREFIX + admin)
-                .map(row -> Long.parseLong(new String(row.value(), StandardCharsets.UTF_8)))
-                .orElse(0L);
+        return view.get(PREFIX + admin).map(StoreRow::decodeNumber).orElse(0L);
     }
 
     /** Returns the change that adds bytes to what a view has. */

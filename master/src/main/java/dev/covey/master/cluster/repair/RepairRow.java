@@ -3,6 +3,7 @@ package dev.covey.master.cluster.repair;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
@@ -70,27 +71,46 @@ record RepairRow(String row, Optional<String> content) implements Command {
         UnreadableRowException fault = find(context.resources(), row);
         TransactionBuilder builder =
                 context.newTransaction().expect(row, view.get(row).orElseThrow().modRevision());
-        Optional<Key> resource = KindCatalog.keyOfSpecRow(row);
         if (content.isPresent()) {
             byte[] json = parseReplacement(content.get());
             fault.checkReplacement(json);
-            resource.ifPresent(key -> checkSpecification(
-                    context.resources(), key, json, fault.row().value()));
+            KindCatalog.keyOfSpecRow(row)
+                    .ifPresent(key -> checkSpecification(
+                            context.resources(), key, json, fault.row().value()));
             builder.put(row, json);
         } else {
             requireConfirmation(context);
-            builder.delete(row);
-            resource.ifPresent(key -> builder.delete(key.statusRow()));
-            resource.flatMap(key -> context.resources().indexedName(key).map(name -> Key.nameRow(key.kind(), name)))
-                    .ifPresent(builder::delete);
+            delete(context.resources(), builder);
         }
         Key subject = KindCatalog.keyOfRow(row)
                 .orElseGet(() -> context.resources().needOwnCluster().key());
         return CommandPlan.of(builder, subject, (content.isPresent() ? "replaced " : "deleted ") + row);
     }
 
+    private void delete(Resources resources, TransactionBuilder builder) {
+        Optional<Key> resource = KindCatalog.keyOfRow(row);
+        if (resource.isEmpty()) {
+            builder.delete(row);
+            return;
+        }
+        Key key = resource.get();
+        builder.delete(key.statusRow());
+        // An operation without a status would run again.
+        if (row.equals(key.specRow()) || key.kind() == CoreKinds.OPERATION) {
+            builder.delete(key.specRow());
+            resources.indexedName(key).ifPresent(name -> builder.delete(Key.nameRow(key.kind(), name)));
+        } else {
+            // A controller watches the specification, and not the status that it writes.
+            resources
+                    .view()
+                    .get(key.specRow())
+                    .ifPresent(spec ->
+                            builder.expect(spec.key(), spec.modRevision()).put(spec.key(), spec.value()));
+        }
+    }
+
     private static byte[] parseReplacement(String text) {
-        return Json.bytes(Json.readObject(Json.utf8(text)));
+        return text.strip().matches("[0-9]+") ? Json.utf8(text.strip()) : Json.bytes(Json.readObject(Json.utf8(text)));
     }
 
     /** A replacement is input. It may keep the unknown fields of the row, but a new one is a typing error. */
@@ -102,12 +122,24 @@ record RepairRow(String row, Optional<String> content) implements Command {
         resources
                 .indexedName(key)
                 .ifPresent(name -> FieldChecks.that(repaired.name().equals(name), "meta.name", name, repaired.name()));
+        requireUnique(resources, repaired);
         String known =
                 new String(RowCodec.spec(repaired.meta(), repaired.spec(), Optional.empty()), StandardCharsets.UTF_8)
                         + new String(old, StandardCharsets.UTF_8);
         fieldNames(Json.readTree(json))
                 .forEach(name -> FieldChecks.require(
                         known.contains(Json.text(name)), "content", "has the unknown field '%s'.".formatted(name)));
+    }
+
+    /** The row of another resource is the likeliest template for a replacement. */
+    private static void requireUnique(Resources resources, Resource<?, ?> repaired) {
+        repaired.spec()
+                .uniqueFields()
+                .forEach((field, value) -> resources.stream(repaired.kind().type())
+                        .forEach(other -> FieldChecks.require(
+                                !value.equals(other.spec().uniqueFields().get(field)),
+                                "spec." + field,
+                                "is already used by '" + other.name() + "'.")));
     }
 
     private static Stream<String> fieldNames(JsonNode value) {
@@ -117,6 +149,11 @@ record RepairRow(String row, Optional<String> content) implements Command {
     private void requireConfirmation(CommandContext context) {
         if (row.startsWith(Key.specPrefix(CoreKinds.CLUSTER))) {
             context.resources().needOwnCluster(); // fails if this is the row without which nothing works
+        }
+        if (row.startsWith(TransactionBuilder.COUNTERS)) {
+            throw CommandPreconditions.conflict(
+                    "unreadable_row",
+                    "Without this counter, its numbers would be issued again. Replace it with a number that is higher than all of them.");
         }
         if (!context.dataLoss().confirmed()) {
             throw new ProblemException(new Problem.DestroysData(List.of(

@@ -19,7 +19,7 @@ public enum ImportedUse {
 
     /** Returns the time of the last use, or one up to six hours before it. */
     Optional<Instant> last(StoreView view, UserSpec user) {
-        return row(user).flatMap(view::get).map(row -> Instant.ofEpochSecond(Long.parseLong(PanelIndex.text(row))));
+        return row(user).flatMap(view::get).map(row -> Instant.ofEpochSecond(row.decodeNumber()));
     }
 
     /** Returns the change that records a use now; empty if a recent one is recorded or the user was not imported. */

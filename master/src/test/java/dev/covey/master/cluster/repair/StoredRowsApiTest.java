@@ -9,7 +9,9 @@ import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.guests.NetworkSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -18,12 +20,16 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The API beside rows that are damaged, older than a check, or from a later release. */
 final class StoredRowsApiTest {
@@ -147,6 +153,10 @@ final class StoredRowsApiTest {
         assertThat(replace(read("r/user/boris")).text()).contains("meta.id must be anna");
         assertThat(replace(original.replace("enabled", "enabld")).text()).contains("unknown field 'enabld'");
         assertThat(replace(original.replace("101", "-1")).text()).contains("number must be");
+        assertThat(replace(original.replace("\"number\":101", "\"number\":102")).text())
+                .contains("spec.number is already used by 'boris'");
+        assertThat(replace(original.replace("hash 101", "hash 102")).text())
+                .contains("subscriptionHash is already used");
         assertThat(replace(original).status()).isEqualTo(204);
         assertThat(root.get(USERS + "/anna").status()).isEqualTo(200);
         assertThat(root.get(ROWS).json().path("items")).isEmpty();
@@ -159,6 +169,78 @@ final class StoredRowsApiTest {
         assertThat(root.delete(ANNAS_ROW).code()).isEqualTo("destroys_data");
         assertThat(root.delete(ANNAS_ROW + "?destroyData=true").status()).isEqualTo(204);
         assertThat(root.post(USERS, "{\"name\":\"anna\"}").status()).isEqualTo(201);
+    }
+
+    private TestApiClient.Answer giveUp(String row) {
+        return root.delete(ROWS + "/" + row.replace("/", "%2F") + "?destroyData=true");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            r/network/back | range           | "10.200.0.0/30"
+            r/network/back | range           | "banana"
+            r/inbound/door | masquerade      | "banana:split"
+            r/inbound/door | advertise       | ["banana:split"]
+            r/inbound/door | allowedNetworks | ["banana"]
+            r/inbound/door | hopMasquerades  | ["banana:split"]
+            """)
+    void aTextThatCannotBeParsedIsolatesItsRow(String row, String field, String value) {
+        seed.node("w1", NodeRole.WORKER)
+                .inbound("door", "w1", "europe")
+                .create("back", new NetworkSpec("10.200.0.0/16"));
+        JsonNode content = Json.readTree(Json.utf8(read(row)));
+        ((ObjectNode) content.findParent(field)).set(field, Json.readTree(Json.utf8(value)));
+        write(row, Json.text(content));
+
+        assertThat(root.get(ROWS).text()).contains(row, field + " has a value").doesNotContain("banana");
+        assertThat(root.get(ApiEndpoint.SELF + "/nodes/w1").status()).isEqualTo(200);
+        assertThat(root.post(ApiEndpoint.SELF + "/networks", "{\"name\":\"front\"}")
+                        .status())
+                .isEqualTo(201);
+        assertThat(giveUp(row).status()).isEqualTo(204);
+    }
+
+    @Test
+    void anOperationIsDeletedWithItsStatusSoThatItDoesNotRunAgain() {
+        seed.create("old", new OperationSpec("backup", "", "admin:anna", Map.of(), 1, false, Optional.empty()));
+        write("s/operation/old", "damaged");
+
+        assertThat(giveUp("s/operation/old").status()).isEqualTo(204);
+        assertThat(fixture.store.view().get("r/operation/old")).isEmpty();
+    }
+
+    @Test
+    void theControllersOfAResourceLearnThatItsStatusWasDeleted() {
+        String original = read(ANNA);
+        write("s/user/anna", "damaged");
+        long damaged = fixture.store.view().revision();
+
+        assertThat(giveUp("s/user/anna").status()).isEqualTo(204);
+        assertThat(read(ANNA)).isEqualTo(original);
+        assertThat(fixture.store.view().get(ANNA).orElseThrow().modRevision()).isGreaterThan(damaged);
+    }
+
+    @Test
+    void aDamagedCounterIsReportedAndCanOnlyBeReplaced() {
+        write("x/number/user", "damaged");
+
+        assertThat(root.post(USERS, "{\"name\":\"carla\"}").code()).isEqualTo("unreadable_row");
+        assertThat(giveUp("x/number/user").text()).contains("issued again");
+        assertThat(root.put(ROWS + "/x%2Fnumber%2Fuser", Json.text(Map.of("content", "500\n")))
+                        .status())
+                .isEqualTo(204);
+        assertThat(root.post(USERS, "{\"name\":\"carla\"}").status()).isEqualTo(201);
+        assertThat(read("x/number/user")).isEqualTo("501");
+    }
+
+    @Test
+    void anUpgradePlanNamesTheNodeThatItLeavesOut() {
+        seed.node("w1", NodeRole.WORKER);
+        write("r/node/w1", "damaged");
+
+        assertThat(root.post(ApiEndpoint.SELF + "/upgrade:plan", "{\"back\":true,\"version\":\"0.1.0\"}")
+                        .text())
+                .contains("Node 'w1' is left out");
     }
 
     @Test
