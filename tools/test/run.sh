@@ -20,7 +20,9 @@ build_for_tests=(-T1C -DskipTests package dependency:build-classpath
 # Other jobs would starve the chaos test's nodes, which is a fault that its timeline does not have.
 # The services of the upgrade have a session each, so they would starve the other jobs.
 # The installers give up the class caches after three minutes, and their tests expect those caches.
-run_alone='^acceptance/(Chaos|UpgradeUnderLoad|Packaged|PastedLine)Test '
+# The emulated machines of the last two need both processors.
+run_alone='^acceptance/(Chaos|UpgradeUnderLoad|Packaged|PastedLine'
+run_alone+='|Debian13|GuestsOnBlockStorage)Test '
 
 is_chosen() { [[ " ${chosen[*]} " == *" $1 "* ]]; }
 
