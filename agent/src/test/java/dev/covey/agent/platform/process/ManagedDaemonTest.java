@@ -64,8 +64,8 @@ final class ManagedDaemonTest {
     @CsvSource({"kill -9 $$, 137", "exit 7, 7"})
     void theExitCodeIsKnownBeforeAProcessIsReaped(String end, int code) throws Exception {
         // The child ends once its parent has become a program that never reaps it.
-        String script = "sh -c 'until grep -q sleep /proc/$PPID/comm; do sleep 0.1; done; %s' & exec sleep 120";
-        Process neglectful = new ProcessBuilder("sh", "-c", script.formatted(end)).start();
+        String script = "sh -c 'until grep -q sleep /proc/$PPID/comm; do sleep 0.1; done; " + end + "'";
+        Process neglectful = new ProcessBuilder("sh", "-c", script + " & exec sleep 120").start();
         try {
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(neglectful.children().map(ManagedDaemon::failureBeforeReaping))
