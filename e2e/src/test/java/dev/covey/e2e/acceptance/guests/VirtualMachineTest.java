@@ -25,8 +25,7 @@ final class VirtualMachineTest {
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
 
     @RegisterExtension
-    static final ClassCluster<GuestLab> CLUSTER =
-            new ClassCluster<>(machines -> new GuestLab(machines, true)).skipAfterFailure();
+    static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<>(machines -> new GuestLab(machines, true));
 
     @Test
     @Order(1)
