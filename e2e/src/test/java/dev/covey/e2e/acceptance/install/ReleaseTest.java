@@ -28,7 +28,11 @@ final class ReleaseTest {
         String output = run("COVEY_SAMPLES=no COVEY_SIGNING_KEY= %s/dev release --twice".formatted(ROOT));
         System.out.println(output);
 
-        assertThat(output).contains("two builds gave the same bytes", "linux/amd64", "linux/arm64");
+        assertThat(output)
+                .contains(
+                        "two builds gave the same bytes",
+                        "_amd64.deb\nUser 'anna' created",
+                        "_arm64.deb\nUser 'anna' created");
         String verify = String.join(
                 " && ",
                 FencedCodeBlock.of(ROOT.resolve("docs/releasing.md")).getLast().body());
