@@ -96,9 +96,10 @@ public final class StatusEndpoint {
         QuorumState quorum = new QuorumState(commandExecutor.live().quorum().view(), readResult.confirmed());
         ViewContext views = new ViewContext(resources, commandExecutor.live(), () -> quorum);
         var self = resources.needOwnCluster();
-        var nodes = resources.list(CoreKinds.NODE).stream()
+        var nodes = resources.view().ids(CoreKinds.NODE).stream()
+                .flatMap(id -> views.orOmit(() -> resources.require(CoreKinds.NODE, id)))
                 .sorted(Comparator.comparing(Resource::name))
-                .map(node -> NodeView.of(node, node.spec(), views))
+                .flatMap(node -> views.orOmit(() -> NodeView.of(node, node.spec(), views)))
                 .toList();
         return new StatusView(
                 quorum.view().self(),
@@ -107,7 +108,7 @@ public final class StatusEndpoint {
                 quorum.view().leader().orElse(""),
                 ClusterView.of(self, self.spec(), views, Optional.empty()),
                 masters.document(readResult, quorum),
-                new ResourceList<>(nodes, resources.view().revision()),
+                views.page(nodes, Optional.empty()),
                 probes.stream()
                         .flatMap(round -> round.results().stream())
                         .map(probe -> new ProbeResult(

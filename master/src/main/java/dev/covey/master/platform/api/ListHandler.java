@@ -3,7 +3,6 @@ package dev.covey.master.platform.api;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -48,15 +47,7 @@ public final class ListHandler {
             }
             return stream(call, Set.of(kind), scope, false, false);
         }
-        return page(
-                call,
-                kind,
-                scope,
-                page -> new ResourceList<>(
-                        page.items(),
-                        page.next(),
-                        page.views().resources().view().revision(),
-                        Optional.of(true).filter(_ -> page.views().hasOmitted())));
+        return page(call, kind, scope, page -> page.views().page(page.items(), page.next()));
     }
 
     /** The views on one page of a list, and the token of the next page. */

@@ -1,11 +1,13 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.UnreadableRowException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -92,10 +94,16 @@ public final class ViewContext {
     }
 
     /** Returns an item of a list, or omits it if it needs an unreadable row. */
-    <T> Stream<T> orOmit(Supplier<T> item) {
+    public <T> Stream<T> orOmit(Supplier<T> item) {
         Optional<T> result = resources.faults().isolate(item);
         omitted |= result.isEmpty();
         return result.stream();
+    }
+
+    /** Returns a page of a list, which is marked as incomplete if an item was omitted. */
+    public <T> ResourceList<T> page(List<T> items, Optional<String> next) {
+        return new ResourceList<>(
+                items, next, resources.view().revision(), Optional.of(true).filter(_ -> omitted));
     }
 
     /** Returns whether a list has omitted an item. */

@@ -244,6 +244,15 @@ final class StoredRowsApiTest {
     }
 
     @Test
+    void theStatusSaysThatItLeavesOutANode() {
+        seed.node("w1", NodeRole.WORKER);
+        assertThat(root.get("/v1/status").text()).doesNotContain("incomplete");
+        write("r/node/w1", "damaged");
+
+        assertThat(root.get("/v1/status").text()).contains("\"incomplete\":true");
+    }
+
+    @Test
     void aResourceKeepsAValueThatNoOtherCanGet() {
         String note = "\"note\":\"%s\"".formatted("n".repeat(5000));
         write(ANNA, read(ANNA).replace("\"note\":\"\"", note));
