@@ -71,7 +71,7 @@ public final class SimulatedRecovery {
                         .toList();
         return new RecoveryRecord(
                 StoreIncarnation.choose(old, survivor.clock().instant(), ids),
-                survivor.clock().instant(),
+                RecoveryRecord.time(new KeySpaceView(old), survivor.clock().instant()),
                 "root@" + survivor.name(),
                 survivor.name(),
                 survivor.name(),

@@ -167,7 +167,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
 
         return new RecoveryRecord(
                 StoreIncarnation.choose(archive.state(), clock.instant(), ids),
-                clock.instant(),
+                RecoveryRecord.time(view, clock.instant()),
                 "root@" + node.name(),
                 node.nodeId(),
                 node.name(),

@@ -12,6 +12,7 @@ import dev.covey.node.directory.NodeFile;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.store.OfflineStore;
 import java.io.IOException;
@@ -85,7 +86,7 @@ public record StoreSwitchover(DataDirectory directory) {
 
         return new RecoveryRecord(
                 incarnation,
-                now,
+                RecoveryRecord.time(new KeySpaceView(survivor.keys()), now),
                 "root@" + node.name(),
                 node.nodeId(),
                 node.name(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.cluster.backups.BackupArchive;
+import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.model.Epoch;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -112,6 +113,17 @@ class BackupRestorerTest {
                 .load(identity.key(), identity.authorities())
                 .orElseThrow();
         assertThat(keys.pem()).isEqualTo(archive.keys().pem());
+    }
+
+    @Test
+    void aSlowClockDoesNotDateTheRestoreBeforeItsData() {
+        DataDirectory directory = new DataDirectory(disk.resolve("data"));
+        new BackupRestorer(directory, InstantSource.fixed(RecoveryFixture.LAST_WRITE.minusSeconds(60)), IDS)
+                .restore(archive(), PLAN);
+        assertThat(RecoveryRecord.all(new KeySpaceView(
+                        RecoveryFixture.offline().read(directory.store()).keys())))
+                .extracting(RecoveryRecord::at)
+                .containsExactly(RecoveryFixture.LAST_WRITE);
     }
 
     @Test

@@ -16,9 +16,11 @@ import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.TrustBundle;
+import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.EtcdProgram;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.store.OfflineStore;
@@ -37,6 +39,7 @@ final class RecoveryFixture {
     }
 
     static final Instant NOW = Instant.parse("2031-01-01T03:00:00Z");
+    static final Instant LAST_WRITE = NOW.minusSeconds(600);
     static final String CLUSTER = "c0ffee00-0000-4000-8000-000000000001";
     static final MasterKeys KEYS = MasterKeys.generate(CLUSTER, NOW, IdGenerator.secure()::secret);
 
@@ -58,6 +61,7 @@ final class RecoveryFixture {
             seed.create(
                     "join-" + i, JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "0".repeat(64), NOW, 1, ""));
         }
+        seed.commit(new TransactionBuilder(store.view()).addAll(List.of(), List.of(ClusterTime.row(LAST_WRITE))));
         return store.view().keys();
     }
 
@@ -80,7 +84,7 @@ final class RecoveryFixture {
 
     /** What m3 has: no quorum, up to revision 100. */
     static LocalReplica own(Set<String> voters) {
-        return new LocalReplica(1, false, voters, 100, Optional.of(NOW.minusSeconds(600)), OptionalLong.of(300));
+        return new LocalReplica(1, false, voters, 100, Optional.of(LAST_WRITE), OptionalLong.of(300));
     }
 
     static RecoveryPlan.Other silent(String name) {

@@ -17,6 +17,7 @@ import dev.covey.store.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,10 @@ class StoreSwitchoverTest {
     }
 
     private Path recover() {
+        return recover(RecoveryFixture.NOW);
+    }
+
+    private Path recover(Instant wallClock) {
         OfflineStore.Contents survivor = RecoveryFixture.offline().read(directory.store());
         Resources before = new Resources(new KeySpaceView(survivor.keys()));
         List<RecoveryPlan.Other> others = RecoveryPeer.of(before, "m3").stream()
@@ -50,7 +55,7 @@ class StoreSwitchoverTest {
                 .toList();
         RecoveryPlan plan = new RecoveryPlan(RecoveryFixture.node(), LocalReplica.of(survivor), others);
         assertThat(plan.refusal(false)).isEmpty();
-        return new StoreSwitchover(directory).begin(plan, survivor, RecoveryFixture.NOW, IdGenerator.secure());
+        return new StoreSwitchover(directory).begin(plan, survivor, wallClock, IdGenerator.secure());
     }
 
     private OfflineStore.Contents now() {
@@ -84,6 +89,14 @@ class StoreSwitchoverTest {
         assertThat(resources.named(CoreKinds.NODE, "m1")).isEmpty();
         assertThat(resources.list(CoreKinds.EVENT).getLast().spec().reason()).isEqualTo("quorum_recovered");
         assertThat(resources.list(CoreKinds.AUDIT).getLast().spec().actor()).isEqualTo("root@m3");
+    }
+
+    @Test
+    void aSlowClockDoesNotDateTheRecoveryBeforeItsData() {
+        Path _ = recover(Instant.EPOCH);
+        assertThat(RecoveryRecord.all(new KeySpaceView(now().keys())))
+                .extracting(RecoveryRecord::at)
+                .containsExactly(RecoveryFixture.LAST_WRITE);
     }
 
     @Test

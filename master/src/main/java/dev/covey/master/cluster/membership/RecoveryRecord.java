@@ -2,6 +2,7 @@ package dev.covey.master.cluster.membership;
 
 import dev.covey.model.Epoch;
 import dev.covey.model.StoredAt;
+import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * Records a forced recovery or restore, in which one master continued alone, in the row {@code h/recovery/INCARNATION}.
  *
  * @param incarnation the incarnation it started
- * @param at the survivor's wall clock time
+ * @param at the survivor's wall clock time, or the cluster time of the recovered data if that is later
  * @param by who ran it, such as {@code root@three}
  * @param survivor the surviving master's node id
  * @param name the survivor's name at the time
@@ -43,6 +44,11 @@ public record RecoveryRecord(
      * @param last the last revision in its log; other masters may differ between the two
      */
     public record LogPosition(long committed, long last) {}
+
+    /** Returns the time to record for a recovery of this data. The survivor's clock may be far behind. */
+    public static Instant time(StoreView recovered, Instant wallClock) {
+        return ClusterTime.read(recovered).filter(wallClock::isBefore).orElse(wallClock);
+    }
 
     /** Returns all recoveries, oldest first. */
     public static List<RecoveryRecord> all(StoreView view) {

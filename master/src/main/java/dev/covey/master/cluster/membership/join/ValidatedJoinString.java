@@ -56,7 +56,8 @@ record ValidatedJoinString(
     static boolean isRestoredWorker(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         return !node.spec().mayVote()
                 && RecoveryRecord.all(resources.view()).stream()
-                        .anyMatch(recovery -> recovery.at().isAfter(node.meta().createdAt()));
+                        .anyMatch(
+                                recovery -> !recovery.at().isBefore(node.meta().createdAt()));
     }
 
     private static boolean neverHeard(Resource<NodeSpec, NodeStatus> node) {
