@@ -90,6 +90,7 @@ public final class SingletonLeaseGranter implements DispatchFeature {
 
     @Override
     public void everySecond() {
+        restore.liftIfExpired();
         quorumIsLeaving = !granted.isEmpty() && isQuorumLeaving(context.resources());
     }
 
