@@ -98,7 +98,8 @@ public final class SimulatedRaftGroup {
     /** Hands the lead over to a member, if it reaches a majority and does not lead already. */
     public void leadIfAble(String member) {
         boolean able = votes(member) && able().contains(member) && reached.contains(member);
-        if (able && !leader.equals(Optional.of(member))) {
+        // The log does not reach the members that have only just returned.
+        if (able && voters(reached) >= majority() && !leader.equals(Optional.of(member))) {
             lead(member);
         }
     }
