@@ -10,8 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,10 +50,11 @@ final class RandomStoryTest {
         holds(1853);
     }
 
-    @Test
+    @TestFactory
     @Tag("long")
-    void invariantsHoldInThousandsOfRandomStories() {
-        LongStream.rangeClosed(FEW + 1, MANY).forEach(RandomStoryTest::holds);
+    Stream<DynamicTest> invariantsHoldInThousandsOfRandomStories() {
+        return LongStream.rangeClosed(FEW + 1, MANY)
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> holds(seed)));
     }
 
     @Test
