@@ -267,6 +267,9 @@ final class Debian13Test {
         lab.vm.reboot();
         lab.routeToWeb();
 
+        // Polling with 'podman exec' would take the emulated processor from the node that starts.
+        lab.awaitPage(8080);
+        lab.await("all instances", () -> assertThat(lab.covey("instance list")).doesNotContain("Pending", "Failed"));
         assertThat(lab.awaitExec("db", PSQL + " -c 'TABLE kept'")).isEqualTo("42\n");
         lab.awaitNetwork();
         lab.awaitPage(8000);
