@@ -90,10 +90,6 @@ final class PlannedWork {
         pass.accept(random.millis(1, 40_000));
         WORKERS.forEach(faults::reconnect);
         pass.accept(SETTLE);
-        // A worker may first spend 8 s on each lost master. To choose a copy without it would be to accept a loss.
-        if (volume().why().contains("may have a newer copy and does not respond")) {
-            pass.accept(SETTLE);
-        }
         SUGGESTED_WORKER
                 .matcher(volume().why())
                 .results()
