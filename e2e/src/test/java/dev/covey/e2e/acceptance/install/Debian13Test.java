@@ -267,10 +267,14 @@ final class Debian13Test {
         lab.vm.reboot();
         lab.routeToWeb();
 
-        // Polling with 'podman exec' would take the emulated processor from the node that starts.
-        lab.awaitPage(8080);
-        lab.await("all instances", () -> assertThat(lab.covey("instance list")).doesNotContain("Pending", "Failed"));
-        assertThat(lab.awaitExec("db", PSQL + " -c 'TABLE kept'")).isEqualTo("42\n");
+        lab.await("the database", () -> {
+            // Ask from outside first: 'podman exec' takes the emulated processor from the node that starts.
+            lab.neighbour.run("curl -fsm 5 10.77.0.5:8080");
+            assertThat(lab.covey("instance list")).doesNotContain("Pending", "Failed");
+            ShellRunner.Result rows = lab.exec("db", PSQL + " -c 'TABLE kept'");
+            assertThat(rows.exit()).as(rows::output).isZero();
+            assertThat(rows.output()).isEqualTo("42\n");
+        });
         lab.awaitNetwork();
         lab.awaitPage(8000);
         assertThat(lab.exec("web", "/usr/sbin/nginx -s reload").exit()).isZero();
