@@ -27,7 +27,7 @@ final class PodmanService {
 
     private static final Duration STARTED_WITHIN = Duration.ofMinutes(1);
 
-    /** How long the launcher may take until the service's process exists. */
+    /** How long it may take from the launcher's exit until the service's process exists. */
     private static final Duration LAUNCHED_WITHIN = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -72,15 +72,21 @@ final class PodmanService {
         }
         Optional<SocketChannel> channel = tryConnect();
         long since = clock.nanos();
+        long lastSeen = since;
         boolean launched = false;
         while (channel.isEmpty()) {
             // On a busy machine, the service of an earlier attempt may still be starting.
             boolean runs = isRunning();
+            if (runs) {
+                lastSeen = clock.nanos();
+            }
             if (!runs && !launched) {
                 launch(program.get());
                 launched = true;
                 since = clock.nanos();
-            } else if (clock.since(since).compareTo(runs ? STARTED_WITHIN : LAUNCHED_WITHIN) > 0
+                lastSeen = since;
+            } else if (clock.since(since).compareTo(STARTED_WITHIN) > 0
+                    || clock.since(lastSeen).compareTo(LAUNCHED_WITHIN) > 0
                     || Thread.currentThread().isInterrupted()) {
                 throw new IOException("the Podman service does not start; see %s and the journal".formatted(log()));
             }
@@ -98,6 +104,7 @@ final class PodmanService {
         }
     }
 
+    /** Finds the launcher as well, whose command line has the same end. */
     private boolean isRunning() {
         return ProcessHandle.allProcesses()
                 .flatMap(process -> process.info().commandLine().stream())
