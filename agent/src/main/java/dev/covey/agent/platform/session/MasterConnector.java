@@ -10,18 +10,24 @@ import dev.covey.wire.client.MasterStream;
 import dev.covey.wire.client.MasterStreamListener;
 import dev.covey.wire.v1.FromMaster;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps an agent connected to the active master. It tries to connect to the masters in turn, runs a session, and
  * reconnects when the session ends. One thread steps it; messages may arrive on any thread.
+ *
+ * <p>An address that has timed out is tried again in the background, in parallel with other masters. Otherwise the
+ * timeouts of dead masters would add up, and a new active master would declare this node lost before its turn came.
  */
 public final class MasterConnector implements StepLoop.Step {
 
@@ -41,12 +47,19 @@ public final class MasterConnector implements StepLoop.Step {
     private static final ExponentialBackoff RECONNECT_BACKOFF =
             new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
+    /** A network partition may end just before the leases of this node's singletons do. */
+    private static final ExponentialBackoff BACKOFF_WITH_LEASES =
+            new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(1));
+
     /**
      * A crash closes all agents' connections at once. Until the other masters have elected one of them, each handshake
      * would end in a refusal, and take processor time from the election.
      */
     private static final ExponentialBackoff ELECTION_PAUSE =
             new ExponentialBackoff(Duration.ofMillis(300), Duration.ofMillis(300));
+
+    /** An attempt that takes this long to fail has timed out, here or in the network. */
+    private static final Duration TIMED_OUT = Duration.ofMillis(1_500);
 
     private static final Duration FOR_EVER = Duration.ofHours(1);
 
@@ -61,9 +74,14 @@ public final class MasterConnector implements StepLoop.Step {
     private volatile Runnable wake = () -> {};
     private volatile ConnectionStatus status = new ConnectionStatus(false, "", "no master dialled yet");
     private volatile Optional<String> duplicate = Optional.empty();
-    private long connection;
-    private @Nullable MasterStream stream;
-    private @Nullable MasterSessionHandler handler;
+
+    /** At most one for each master, and only one in all once a master has welcomed the agent. Any thread reads it. */
+    private final List<Connection> connections = new CopyOnWriteArrayList<>();
+
+    /** The addresses whose last attempt timed out, in the order in which that happened. */
+    private final List<DialTarget> unresponsive = new ArrayList<>();
+
+    private long lastConnectionId;
     private List<DialTarget> round = List.of();
     private String avoided = "";
     private int failures;
@@ -85,6 +103,19 @@ public final class MasterConnector implements StepLoop.Step {
     public interface RemovalListener {
         /** Handles the removal, given the refusal's code and its explanation for the user. */
         void removed(String code, String message);
+    }
+
+    /** A session or an attempt to open one. Other masters are dialled meanwhile only if it is in the background. */
+    private record Connection(
+            long id,
+            DialTarget target,
+            MasterStream stream,
+            MasterSessionHandler handler,
+            long dialledAt,
+            boolean background) {
+        String master() {
+            return target.master();
+        }
     }
 
     private record InboxEntry(long connection, Optional<FromMaster> message, String why) {}
@@ -125,58 +156,64 @@ public final class MasterConnector implements StepLoop.Step {
                 break;
             }
             waiting.decrementAndGet();
-            if (entry.connection() == connection) {
-                handle(entry, now);
-            }
+            connection(entry.connection()).ifPresent(connection -> handle(connection, entry, now));
         }
         if (removed) {
             return FOR_EVER;
         }
-        MasterSessionHandler current = handler;
-        if (current == null) {
-            return dialWhenDue(now);
+        boolean mayDial = !status.live() && connections.stream().allMatch(Connection::background);
+        List<Duration> sleeps = new ArrayList<>();
+        for (Connection connection : connections) {
+            sleeps.add(applyOutcome(connection, connection.handler().step(now), now));
         }
-        return applyOutcome(current.step(now), now);
+        if (mayDial) {
+            sleeps.add(dialWhenDue(now));
+        }
+        return Collections.min(sleeps);
     }
 
-    private void handle(InboxEntry entry, long now) {
-        MasterSessionHandler current = handler;
-        if (current == null) {
-            return;
-        }
+    private Optional<Connection> connection(long id) {
+        return connections.stream().filter(open -> open.id() == id).findFirst();
+    }
+
+    private Optional<Connection> connectionTo(String master) {
+        return connections.stream().filter(open -> open.master().equals(master)).findFirst();
+    }
+
+    private void handle(Connection connection, InboxEntry entry, long now) {
         if (entry.message().isEmpty()) {
             boolean steady = isSteady(now);
-            end(entry.why(), now);
+            end(connection, entry.why(), now);
             if (steady) {
                 notBefore = now + ELECTION_PAUSE.after(0, dependencies.ids()).toNanos();
             }
         } else {
-            applyOutcome(current.handle(entry.message().get(), now), now);
+            applyOutcome(connection, connection.handler().handle(entry.message().get(), now), now);
         }
     }
 
-    private Duration applyOutcome(SessionOutcome outcome, long now) {
+    private Duration applyOutcome(Connection connection, SessionOutcome outcome, long now) {
         return switch (outcome) {
-            case SessionOutcome.Continue(Duration sleep) -> continueSession(sleep, now);
+            case SessionOutcome.Continue(Duration sleep) -> continueSession(connection, sleep, now);
             case SessionOutcome.Close(String why) -> {
-                end(why, now);
+                end(connection, why, now);
                 yield Duration.ZERO;
             }
             case SessionOutcome.Redirect(String why) -> {
-                disconnect(why, now);
+                disconnect(connection.master(), why);
                 startRound(now);
                 avoided = "";
                 yield Duration.ZERO;
             }
             case SessionOutcome.Duplicate(String why) -> {
-                disconnect(why, now);
+                disconnect(connection.master(), why);
                 startRound(now + DUPLICATE_RETRY.toNanos());
                 duplicate = Optional.of(why);
                 LOG.error("{} {}", why, DUPLICATE_REMEDY);
                 yield Duration.ZERO;
             }
             case SessionOutcome.Removed(String code, String why) -> {
-                end(why, now);
+                disconnect(connection.master(), why);
                 removed = true;
                 // A removed node never learns of revoked users, so it must not serve after a
                 // restart.
@@ -188,12 +225,13 @@ public final class MasterConnector implements StepLoop.Step {
         };
     }
 
-    private Duration continueSession(Duration sleep, long now) {
-        MasterSessionHandler current = handler;
-        if (current != null && current.isLive() && !status.live()) {
+    private Duration continueSession(Connection connection, Duration sleep, long now) {
+        if (connection.handler().isLive() && !status.live()) {
+            connections.stream().filter(other -> other.id() != connection.id()).forEach(this::close);
+            unresponsive.clear();
             liveSince = now;
             duplicate = Optional.empty();
-            status = new ConnectionStatus(true, status.master(), "");
+            status = new ConnectionStatus(true, connection.master(), "");
             LOG.info("connected to master {}", status.master());
         }
         return sleep;
@@ -204,7 +242,10 @@ public final class MasterConnector implements StepLoop.Step {
             return Duration.ofNanos(notBefore - now);
         }
         if (round.isEmpty()) {
-            round = book.dialTargets(avoided);
+            // Unresponsive addresses come last, and those of one master take turns.
+            round = book.dialTargets(avoided).stream()
+                    .sorted(Comparator.comparingInt(unresponsive::indexOf))
+                    .toList();
         }
         if (round.isEmpty()) {
             notBefore = now + pause().toNanos();
@@ -213,13 +254,25 @@ public final class MasterConnector implements StepLoop.Step {
         }
         DialTarget target = round.getFirst();
         round = round.subList(1, round.size());
-        dial(target, now);
+        boolean background =
+                unresponsive.contains(target) && book.hasSeveralMasters() && !timeouts.expectsDelay(target.master());
+        if (!background || connectionTo(target.master()).isEmpty()) {
+            dial(target, background, now);
+        }
+        if (background && round.isEmpty()) {
+            ExponentialBackoff backoff = dependencies.leases().holdsAny() ? BACKOFF_WITH_LEASES : RECONNECT_BACKOFF;
+            notBefore = now + backoff.after(failures++, dependencies.ids()).toNanos();
+        }
         return Duration.ZERO;
     }
 
-    private void dial(DialTarget target, long now) {
-        long id = ++connection;
-        status = new ConnectionStatus(false, target.master(), status.why());
+    private void dial(DialTarget target, boolean background, long now) {
+        // A master keeps only a node's latest session, so two attempts could end each other.
+        connectionTo(target.master()).ifPresent(this::close);
+        long id = ++lastConnectionId;
+        if (!background) {
+            status = new ConnectionStatus(false, target.master(), status.why());
+        }
         MasterStream opened = dialer.dial(target.master(), target.address(), new MasterStreamListener() {
             @Override
             public void onMessage(FromMaster message) {
@@ -231,29 +284,40 @@ public final class MasterConnector implements StepLoop.Step {
                 post(new InboxEntry(id, Optional.empty(), why));
             }
         });
-        stream = opened;
-        handler = new MasterSessionHandler(dependencies, book, timeouts, target.master(), opened, now);
+        MasterSessionHandler handler =
+                new MasterSessionHandler(dependencies, book, timeouts, target.master(), opened, now);
+        connections.add(new Connection(id, target, opened, handler, now, background));
     }
 
     private void post(InboxEntry entry) {
         if (waiting.incrementAndGet() > MAX_WAITING) {
             // Disconnect from a master that floods the agent, and drop the message.
             waiting.decrementAndGet();
-            MasterStream flooding = stream;
-            if (flooding != null) {
-                flooding.close();
-            }
+            connection(entry.connection())
+                    .ifPresent(flooding -> flooding.stream().close());
             return;
         }
         inbox.add(entry);
         wake.run();
     }
 
-    private void end(String why, long now) {
-        if (disconnect(why, now)) {
+    /** Closes one connection, and decides when the next attempt starts. */
+    private void end(Connection connection, String why, long now) {
+        boolean steady = isSteady(now);
+        Duration waited = status.live() ? Duration.ZERO : Duration.ofNanos(now - connection.dialledAt());
+        close(connection);
+        noteEnd(connection.master(), why);
+        unresponsive.remove(connection.target());
+        if (waited.compareTo(TIMED_OUT) >= 0) {
+            unresponsive.add(connection.target());
+        }
+        if (steady) {
             failures = 0;
             startRound(now);
-        } else if (round.isEmpty()) {
+        } else if (connection.background() && waited.compareTo(RECONNECT_BACKOFF.longest()) >= 0) {
+            // The timeout has served as the pause.
+            notBefore = now;
+        } else if (round.isEmpty() && !connection.background()) {
             notBefore = now + pause().toNanos();
         }
     }
@@ -263,21 +327,23 @@ public final class MasterConnector implements StepLoop.Step {
         notBefore = now;
     }
 
-    /** Closes the session and returns whether it had been stable. */
-    private boolean disconnect(String why, long now) {
-        MasterStream ended = stream;
-        if (ended != null) {
-            ended.close();
-        }
-        boolean steady = isSteady(now);
-        stream = null;
-        handler = null;
-        connection++;
-        status = new ConnectionStatus(false, status.master(), why);
+    /** Closes all connections, and forgets which addresses were unresponsive. */
+    private void disconnect(String master, String why) {
+        connections.forEach(this::close);
+        unresponsive.clear();
+        noteEnd(master, why);
+    }
+
+    private void close(Connection connection) {
+        connections.remove(connection);
+        connection.stream().close();
+    }
+
+    private void noteEnd(String master, String why) {
+        status = new ConnectionStatus(false, master, why);
         // Connecting to a dead machine takes a full timeout, so try the others first.
-        avoided = status.master();
-        LOG.info("no session with master {}: {}", status.master(), why);
-        return steady;
+        avoided = master;
+        LOG.info("no session with master {}: {}", master, why);
     }
 
     private boolean isSteady(long now) {
@@ -286,11 +352,5 @@ public final class MasterConnector implements StepLoop.Step {
 
     private Duration pause() {
         return RECONNECT_BACKOFF.after(failures++, dependencies.ids());
-    }
-
-    /** Closes the session and stops reconnecting. */
-    public void stop(long now) {
-        end("the agent is stopping", now);
-        removed = true;
     }
 }

@@ -76,6 +76,11 @@ final class SessionTimeouts {
         vouchedFor = master;
     }
 
+    /** Returns whether a late welcome is probably due to load, which connections to other masters would add to. */
+    boolean expectsDelay(String master) {
+        return master.equals(vouchedFor) || starved.getAsBoolean();
+    }
+
     void missedWelcome(String master) {
         vouchedFor = master.equals(vouchedFor) ? "" : vouchedFor;
         missedWelcomes.merge(master, 1, (missed, _) -> Math.min(missed + 1, MAX_DOUBLINGS));

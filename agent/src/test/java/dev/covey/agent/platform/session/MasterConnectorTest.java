@@ -38,10 +38,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class MasterConnectorTest {
 
@@ -132,6 +135,59 @@ final class MasterConnectorTest {
         pass(Duration.ofSeconds(3));
         assertThat(masters.dialled).containsExactly("m1", "m2");
         assertThat(connector.status()).isEqualTo(new MasterConnector.ConnectionStatus(true, "m2", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, standby", "3, dead", "5, standby", "5, dead"})
+    void deadMastersDoNotKeepTheAgentFromANewActiveMaster(int count, String before) {
+        String[] ids = IntStream.rangeClosed(1, count).mapToObj(n -> "m" + n).toArray(String[]::new);
+        for (int outage = 20; outage < 45; outage += 3) {
+            know(FakeMasters.list(1, ids));
+            masters.script(
+                    "m2", before.equals("dead") ? (_, _) -> {} : FakeMasters.standby(Masters::getDefaultInstance));
+            pass(Duration.ofSeconds(outage));
+
+            masters.script("m2", welcoming(2, 1));
+            pass(Duration.ofSeconds(9));
+
+            assertThat(connector.status())
+                    .as("after an outage of %d s", outage)
+                    .isEqualTo(new MasterConnector.ConnectionStatus(true, "m2", ""));
+            assertThat(masters.callers.values())
+                    .filteredOn(caller -> !caller.closed)
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void whileLeasesRunOutTheAgentAsksEverySecond() {
+        leases.setDesired(Set.of("db"));
+        leases.confirmed(
+                HeartbeatSeen.newBuilder()
+                        .addSingletons("db")
+                        .setLeaseMillis(30_000)
+                        .build(),
+                clock.nanos());
+        masters.hangUp("m2");
+        pass(Duration.ofSeconds(20));
+        masters.dialled.clear();
+
+        pass(Duration.ofSeconds(10));
+
+        assertThat(masters.dialled).filteredOn("m2"::equals).hasSizeBetween(10, 22);
+    }
+
+    @Test
+    void aSlowMasterThatTheStandbysCallActiveIsAwaitedAlone() {
+        masters.script("m2", FakeMasters.standby(() -> FakeMasters.list(1, "m1", "m2", "m3")));
+        masters.hangUp("m3");
+        pass(Duration.ofSeconds(3));
+        assertThat(masters.dialled).endsWith("m1");
+        masters.dialled.clear();
+
+        pass(Duration.ofSeconds(4));
+
+        assertThat(masters.dialled).isEmpty();
     }
 
     @Test
