@@ -46,7 +46,8 @@ public final class UnconfinedCommand {
         Path log = Files.createTempFile(Path.of("/run"), "covey-", ".log");
         List<String> all = new ArrayList<>(hasSystemd() ? OWN_UNIT : List.of());
         all.addAll(List.of("/bin/sh", "-c", SCRIPT, log.toString()));
-        all.addAll(List.of("timeout", "-k", "10", String.valueOf(limit.toSeconds())));
+        // systemd-run hides the exit code, so the output must say that the time was up.
+        all.addAll(List.of("timeout", "--verbose", "-k", "10", String.valueOf(limit.toSeconds())));
         all.addAll(command);
         try {
             int code = new ProcessBuilder(all)

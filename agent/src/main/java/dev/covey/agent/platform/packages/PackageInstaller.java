@@ -5,6 +5,8 @@ import dev.covey.agent.platform.host.UnconfinedCommand;
 import dev.covey.model.cluster.nodes.ProgramSet;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,23 +16,30 @@ import java.util.function.Consumer;
 
 /**
  * Installs the distribution's packages with apt or dnf, from the sources that the machine has. It names only packages
- * that {@link SystemPackages} lists, so a master cannot choose what is installed. Blocks for up to a quarter of an
- * hour.
+ * that {@link SystemPackages} lists, so a master cannot choose what is installed. Blocks for up to an hour.
  *
  * @param log receives a sentence about each step
  */
 public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
     private static final Duration UPDATE_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(12);
+
+    /** Only for a package manager that hangs. Killing one that is slow leaves packages half installed. */
+    private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(45);
+
     private static final Duration LOCK_PAUSE = Duration.ofSeconds(3);
     private static final int LOCK_ATTEMPTS = 40;
 
-    /**
-     * Asks nothing and removes nothing. It waits for the automatic upgrades of a new server. needrestart would restart
-     * services that have nothing to do with Covey.
-     */
-    private static final String APT = "env LC_ALL=C DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -q -y"
-            + " -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold";
+    /** Asks nothing. needrestart would restart services that have nothing to do with Covey. */
+    private static final String UNATTENDED = "env LC_ALL=C DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 ";
+
+    /** Waits for the automatic upgrades of a new server. */
+    private static final String APT =
+            UNATTENDED + "apt-get -q -y -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold";
+
+    private static final String APT_INSTALL = APT + " install --no-install-recommends --no-remove ";
+
+    /** The first entry of dpkg's journal. It exists while dpkg runs, and after dpkg was interrupted. */
+    private static final Path DPKG_JOURNAL = Path.of("/var/lib/dpkg/updates/0000");
 
     /** Debian starts these programs as services. Covey starts its own processes of them. */
     private static final Set<String> UNUSED_SERVICES = Set.of("haproxy", "keepalived");
@@ -41,6 +50,9 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
      * @throws IOException with a message for users
      */
     public void install(Collection<ProgramSet> sets) throws IOException {
+        if (HostPrograms.isRoot() && Files.exists(DPKG_JOURNAL)) {
+            finishEarlierInstallation();
+        }
         List<SystemPackages.Requirement> missing = SystemPackages.missing(programs, sets);
         if (missing.isEmpty()) {
             log.accept("No program is missing.");
@@ -58,7 +70,7 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
             updateLists();
         }
         try {
-            installAll(apt ? APT + " install --no-install-recommends --no-remove " : "dnf -q -y install ", groups);
+            installAll(apt ? APT_INSTALL : "dnf -q -y install ", groups);
         } finally {
             missing.stream()
                     .map(SystemPackages.Requirement::program)
@@ -72,6 +84,18 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
                     .formatted(SystemPackages.names(left)));
         }
         log.accept("The packages are installed.");
+    }
+
+    /** After an interruption, such as a power cut, apt refuses all work. unattended-upgrades repairs that, too. */
+    private void finishEarlierInstallation() throws IOException {
+        log.accept("Finishing an earlier installation of packages.");
+        // This fails if dpkg still runs or a dependency is missing. apt handles both.
+        var _ = succeeds(UNATTENDED + "dpkg --force-confold --configure -a");
+        try {
+            run(INSTALL_TIMEOUT, APT_INSTALL + "--fix-broken");
+        } catch (IOException e) {
+            throw new IOException("Cannot finish an earlier installation of packages: " + e.getMessage(), e);
+        }
     }
 
     /**

@@ -32,6 +32,14 @@ final class SharedHostTest {
             ports=NETAVARK-HOSTPORT-DNAT dns=/run/$tunnel-names-$bridge net=/sys/class/net
             """;
 
+    /** Installs a package whose script kills dpkg when it first runs. */
+    private static final String INTERRUPT_DPKG = """
+            cd /root; rm -f killed; mkdir -p cut/DEBIAN
+            printf '%s: %s\\n' Package cut Version 1 Architecture all Maintainer x Description x >cut/DEBIAN/control
+            printf '#!/bin/sh\\n[ -e /root/killed ] || { touch /root/killed; kill -9 $PPID; }\\n' >cut/DEBIAN/postinst
+            chmod -R 755 cut; dpkg-deb -b cut; dpkg -i cut.deb || dpkg --audit
+            """;
+
     private static final String COVEYS_PORTS = "8443:8447";
 
     @RegisterExtension
@@ -53,10 +61,13 @@ final class SharedHostTest {
         String agent = lab.one.run("cat /var/lib/covey/run/ready");
         assertThat(lab.covey("doctor --quick"))
                 .contains("missing: wg, haproxy, keepalived", "'covey node prepare one'", "without restic");
+        assertThat(lab.one.run(INTERRUPT_DPKG)).contains("only half configured");
 
         assertThat(lab.covey("node prepare one")).contains("wireguard-tools haproxy keepalived", "has the programs");
 
+        assertThat(lab.one.run(INTERRUPT_DPKG)).contains("only half configured");
         assertThat(lab.covey("node prepare one --for vpn")).contains("No program is missing.");
+        assertThat(lab.one.run("dpkg --audit")).isEmpty();
         assertThat(lab.machines.tried(lab.one, "node prepare one --for backups"))
                 .contains("Cannot install the packages restic: Unable to locate package restic");
         List.of(lab.one, lab.two).forEach(lab::startWeb);

@@ -37,7 +37,7 @@ record RemoteJoin(
     private static final Duration SHORT = Duration.ofSeconds(30);
 
     /** Includes the installation of packages. */
-    private static final Duration LONG = Duration.ofMinutes(20);
+    private static final Duration LONG = Duration.ofHours(1);
 
     private static final int READY_TRIES = 240;
 
