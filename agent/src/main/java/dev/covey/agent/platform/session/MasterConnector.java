@@ -26,8 +26,9 @@ import org.slf4j.LoggerFactory;
  * Keeps an agent connected to the active master. It tries to connect to the masters in turn, runs a session, and
  * reconnects when the session ends. One thread steps it; messages may arrive on any thread.
  *
- * <p>An address that has timed out is tried again in the background, in parallel with other masters. Otherwise the
- * timeouts of dead masters would add up, and a new active master would declare this node lost before its turn came.
+ * <p>An attempt has a head start, and then continues in parallel with the next one, as in RFC 8305. An address that has
+ * timed out before gets no head start. Otherwise the timeouts of dead masters would add up, and a new active master
+ * would declare this node lost before its turn came.
  */
 public final class MasterConnector implements StepLoop.Step {
 
@@ -83,6 +84,7 @@ public final class MasterConnector implements StepLoop.Step {
 
     private long lastConnectionId;
     private List<DialTarget> round = List.of();
+    private boolean roundBegun;
     private String avoided = "";
     private int failures;
     private long notBefore = Long.MIN_VALUE;
@@ -105,7 +107,7 @@ public final class MasterConnector implements StepLoop.Step {
         void removed(String code, String message);
     }
 
-    /** A session or an attempt to open one. Other masters are dialled meanwhile only if it is in the background. */
+    /** A session or an attempt to open one. An attempt in the background never holds up the next one. */
     private record Connection(
             long id,
             DialTarget target,
@@ -161,15 +163,30 @@ public final class MasterConnector implements StepLoop.Step {
         if (removed) {
             return FOR_EVER;
         }
-        boolean mayDial = !status.live() && connections.stream().allMatch(Connection::background);
+        Duration untilNextAttempt = connections.stream()
+                .map(connection -> headStartLeft(connection, now))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
         List<Duration> sleeps = new ArrayList<>();
         for (Connection connection : connections) {
             sleeps.add(applyOutcome(connection, connection.handler().step(now), now));
         }
-        if (mayDial) {
-            sleeps.add(dialWhenDue(now));
-        }
+        sleeps.add(untilNextAttempt.isPositive() ? untilNextAttempt : dialWhenDue(now));
         return Collections.min(sleeps);
+    }
+
+    private Duration headStartLeft(Connection connection, long now) {
+        if (status.live()) {
+            return FOR_EVER;
+        }
+        if (connection.background()) {
+            return Duration.ZERO;
+        }
+        return isAwaitedAlone(connection.master()) ? FOR_EVER : timeouts.min().minusNanos(now - connection.dialledAt());
+    }
+
+    private boolean isAwaitedAlone(String master) {
+        return !book.hasSeveralMasters() || timeouts.expectsDelay(master);
     }
 
     private Optional<Connection> connection(long id) {
@@ -238,37 +255,36 @@ public final class MasterConnector implements StepLoop.Step {
     }
 
     private Duration dialWhenDue(long now) {
+        if (round.isEmpty() && roundBegun) {
+            startRound(now + pause().toNanos());
+        }
         if (now < notBefore) {
             return Duration.ofNanos(notBefore - now);
         }
-        if (round.isEmpty()) {
+        if (!roundBegun) {
+            roundBegun = true;
             // Unresponsive addresses come last, and those of one master take turns.
             round = book.dialTargets(avoided).stream()
                     .sorted(Comparator.comparingInt(unresponsive::indexOf))
                     .toList();
         }
         if (round.isEmpty()) {
-            notBefore = now + pause().toNanos();
             status = new ConnectionStatus(false, "", "no master address is known");
-            return Duration.ofNanos(notBefore - now);
+            return Duration.ZERO;
         }
         DialTarget target = round.getFirst();
         round = round.subList(1, round.size());
-        boolean background =
-                unresponsive.contains(target) && book.hasSeveralMasters() && !timeouts.expectsDelay(target.master());
-        if (!background || connectionTo(target.master()).isEmpty()) {
+        boolean background = unresponsive.contains(target) && !isAwaitedAlone(target.master());
+        Optional<Connection> earlier = connectionTo(target.master());
+        // A master keeps only a node's latest session, so two attempts could end each other.
+        if (earlier.isEmpty() || (earlier.get().background() && !background)) {
+            earlier.ifPresent(this::close);
             dial(target, background, now);
-        }
-        if (background && round.isEmpty()) {
-            ExponentialBackoff backoff = dependencies.leases().holdsAny() ? BACKOFF_WITH_LEASES : RECONNECT_BACKOFF;
-            notBefore = now + backoff.after(failures++, dependencies.ids()).toNanos();
         }
         return Duration.ZERO;
     }
 
     private void dial(DialTarget target, boolean background, long now) {
-        // A master keeps only a node's latest session, so two attempts could end each other.
-        connectionTo(target.master()).ifPresent(this::close);
         long id = ++lastConnectionId;
         if (!background) {
             status = new ConnectionStatus(false, target.master(), status.why());
@@ -314,16 +330,15 @@ public final class MasterConnector implements StepLoop.Step {
         if (steady) {
             failures = 0;
             startRound(now);
-        } else if (connection.background() && waited.compareTo(RECONNECT_BACKOFF.longest()) >= 0) {
+        } else if (waited.compareTo(RECONNECT_BACKOFF.longest()) >= 0) {
             // The timeout has served as the pause.
             notBefore = now;
-        } else if (round.isEmpty() && !connection.background()) {
-            notBefore = now + pause().toNanos();
         }
     }
 
     private void startRound(long now) {
         round = List.of();
+        roundBegun = false;
         notBefore = now;
     }
 
@@ -351,6 +366,7 @@ public final class MasterConnector implements StepLoop.Step {
     }
 
     private Duration pause() {
-        return RECONNECT_BACKOFF.after(failures++, dependencies.ids());
+        boolean hurry = !connections.isEmpty() && dependencies.leases().holdsAny();
+        return (hurry ? BACKOFF_WITH_LEASES : RECONNECT_BACKOFF).after(failures++, dependencies.ids());
     }
 }

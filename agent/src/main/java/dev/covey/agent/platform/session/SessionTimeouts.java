@@ -103,7 +103,8 @@ final class SessionTimeouts {
         missedWelcomes.clear();
     }
 
-    private Duration min() {
+    /** Returns the shortest time that any master is given. */
+    Duration min() {
         return scaled(Collections.max(List.of(MIN, nodeTimeout.dividedBy(5))));
     }
 

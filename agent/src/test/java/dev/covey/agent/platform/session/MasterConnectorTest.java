@@ -160,6 +160,22 @@ final class MasterConnectorTest {
     }
 
     @Test
+    void timeoutsThatEarlierDelaysHaveLengthenedDoNotAddUpEither() {
+        know(FakeMasters.list(1, "m1"));
+        pass(Duration.ofSeconds(15));
+        welcoming(1, 1).accept(masters.caller("m1"), masters.caller("m1").heard.getFirst());
+        masters.caller("m1").say(FromMaster.newBuilder().setMasters(FakeMasters.list(2, "m1", "m2", "m3")));
+        masters.script("m1", welcoming(1, 1));
+        pass(Duration.ofSeconds(3));
+
+        masters.caller("m1").hangUp();
+        pass(Duration.ofSeconds(6));
+
+        assertThat(masters.dialled).endsWith("m2", "m3", "m1");
+        assertThat(connector.status().live()).isTrue();
+    }
+
+    @Test
     void whileLeasesRunOutTheAgentAsksEverySecond() {
         leases.setDesired(Set.of("db"));
         leases.confirmed(
