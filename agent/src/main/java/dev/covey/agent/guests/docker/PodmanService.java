@@ -90,7 +90,8 @@ final class PodmanService {
                     || Thread.currentThread().isInterrupted()) {
                 throw new IOException("the Podman service does not start; see %s and the journal".formatted(log()));
             }
-            TaskRunner.pause(POLL_INTERVAL);
+            // Listing all processes would take a slow machine's processor from the service.
+            TaskRunner.pause(POLL_INTERVAL.plus(clock.since(since).dividedBy(10)));
             channel = tryConnect();
         }
         return channel.get();
@@ -137,7 +138,10 @@ final class PodmanService {
                 IDLE_TIMEOUT_FLAG,
                 "unix://" + socket);
         if (UnconfinedCommand.hasSystemd() && DetachedCommand.works(OWN_UNIT)) {
-            return Stream.concat(OWN_UNIT.stream(), service.stream()).toList();
+            // With this type, the launcher stays until systemd has executed the service.
+            return Stream.of(OWN_UNIT, List.of("--service-type=exec"), service)
+                    .flatMap(List::stream)
+                    .toList();
         }
         // Forking takes it out of the agent's process tree, which a supervisor may end as a whole.
         return Stream.concat(Stream.of("setsid", "-f"), DetachedCommand.of("podman", service).stream())
