@@ -125,6 +125,8 @@ final class Debian13Test {
         String awaitExec(String instance, String script) {
             AtomicReference<String> output = new AtomicReference<>("");
             await(instance + ": " + script, () -> {
+                // Ask the master first: 'podman exec' takes the emulated processor from the node.
+                assertThat(covey("instance list")).containsPattern("(?m)^%s +container +Running".formatted(instance));
                 ShellRunner.Result result = exec(instance, script);
                 assertThat(result.exit())
                         .as(() -> result.output() + covey("instance list"))
