@@ -82,13 +82,27 @@ final class WorkloadTeardown {
                     engine.stop(instance, 0);
                 }
             } catch (InstanceException e) {
-                LOG.error("instance covey-{} is still running: {}", instance, e.getMessage());
-                stopped = false;
+                // Podman also fails if it has stopped a container and then cannot release its address.
+                if (mayBeRunning(engine, instance)) {
+                    LOG.error("instance covey-{} is still running: {}", instance, e.getMessage());
+                    stopped = false;
+                } else {
+                    LOG.warn("instance covey-{} has stopped, but its cleanup failed: {}", instance, e.getMessage());
+                }
             }
         }
         if (delete) {
             engine.keepImages(Set.of());
         }
         return stopped;
+    }
+
+    private static boolean mayBeRunning(InstanceEngine engine, String instance) {
+        try {
+            InstanceEngine.Container container = engine.containers().get(instance);
+            return container != null && container.running();
+        } catch (InstanceException e) {
+            return true;
+        }
     }
 }

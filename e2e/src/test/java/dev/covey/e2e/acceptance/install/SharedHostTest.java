@@ -30,6 +30,7 @@ final class SharedHostTest {
             pids=$(find /sys/fs/cgroup/pids -name "libpod-$container.scope")/pids.max
             key=$(wg show $tunnel public-key)
             ports=NETAVARK-HOSTPORT-DNAT dns=/run/$tunnel-names-$bridge net=/sys/class/net
+            leases=/run/containers/networks/ipam.db # an interrupted 'podman network reload' loses a lease
             """;
 
     /** Installs a package whose script kills dpkg when it first runs. */
@@ -109,6 +110,7 @@ final class SharedHostTest {
             nft flush table inet $tunnel-egress         ; nft list table inet $tunnel-egress | grep -q refuse
             nft insert rule inet $tunnel forward accept ; ! nft list chain inet $tunnel forward | grep -qx '.*\\taccept'
             nft delete table inet netavark              ; nft list table inet netavark
+            rm $leases && nft delete table inet netavark ; nft list table inet netavark
             nft flush chain inet netavark PREROUTING    ; nft list chain inet netavark PREROUTING | grep -q jump
             nft flush chain inet netavark $ports        ; nft list chain inet netavark $ports | grep -q jump
             kill $(cat $dns/pid)                        ; grep -q dnsmasq /proc/$(cat $dns/pid)/cmdline
@@ -130,7 +132,7 @@ final class SharedHostTest {
             """)
     void aChangeByAnotherProgramIsRepaired(String change, String undone) {
         SharedHostLab lab = CLUSTER.get();
-        String names = lab.one.run(NAMES + "declare -p tunnel bridge memory pids key ports dns net");
+        String names = lab.one.run(NAMES + "declare -p tunnel bridge memory pids key ports dns net leases");
         long start = System.nanoTime();
 
         lab.one.run(names + change);
@@ -352,5 +354,18 @@ final class SharedHostTest {
                 "nothing is left",
                 lab.two,
                 "! { nft list tables; iptables -S; ls /sys/class/net; } | grep cvy- | grep -v members");
+    }
+
+    @Test
+    @Order(21)
+    void anUninstallRemovesItsRulesAlthoughPodmanCannotReleaseAnAddress() {
+        SharedHostLab lab = CLUSTER.get();
+        lab.startWeb(lab.one);
+        lab.one.run(NAMES + "rm $leases");
+
+        assertThat(lab.covey("uninstall --yes --keep-data 2>&1")).contains("has stopped, but its cleanup failed");
+
+        assertThat(lab.one.run("podman ps -q; nft list tables | grep -E 'covey|cvy-'; :"))
+                .isEmpty();
     }
 }
