@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,12 +35,6 @@ final class EngineNetworking implements HostResource {
 
     /** A reload interrupts a container's traffic for a moment, so it is not repeated without end. */
     private static final int MAX_RELOADS = 10;
-
-    /**
-     * Netavark's error after a reload that was interrupted. Podman has released the container's address by then, and
-     * cannot remove the interface without it. So each later reload fails until somebody else removes the interface.
-     */
-    private static final Pattern LEFTOVER_INTERFACE = Pattern.compile("interface (eth[0-9]+) already exists");
 
     private static final Pattern RULES_OFF = Pattern.compile("\"iptables\"\\s*:\\s*false");
 
@@ -114,17 +107,7 @@ final class EngineNetworking implements HostResource {
     /** The API has no such call. The container keeps its addresses. */
     private void reload(ContainerEndpoint endpoint) throws IOException {
         Path program = programs.find("podman").orElseThrow(() -> new IOException("The program podman is missing."));
-        List<String> reload = List.of(program.toString(), "network", "reload", endpoint.container());
-        try {
-            UnconfinedCommand.run(RELOAD_TIMEOUT, reload);
-        } catch (IOException e) {
-            Matcher leftover = LEFTOVER_INTERFACE.matcher(String.valueOf(e.getMessage()));
-            if (!leftover.find()) {
-                throw e;
-            }
-            programs.output("nsenter", namespaceOption(endpoint), "ip", "link", "delete", leftover.group(1));
-            UnconfinedCommand.run(RELOAD_TIMEOUT, reload);
-        }
+        UnconfinedCommand.run(RELOAD_TIMEOUT, List.of(program.toString(), "network", "reload", endpoint.container()));
         String gateway = endpoint.gateway().replaceFirst("/.*", "");
         var _ = new BridgeGateway(InetAddress.ofLiteral(gateway), programs).pinMacAddress();
     }
@@ -212,17 +195,12 @@ final class EngineNetworking implements HostResource {
     /** The container's end of the cable is named after the index of the other end, as in {@code eth0@if7}. */
     private boolean isUnplugged(ContainerEndpoint endpoint, List<NetworkDevice> ports) {
         try {
-            String links = programs.output("nsenter", namespaceOption(endpoint), "ip", "-oneline", "link");
+            String pid = endpoint.inspect(docker).at("/State/Pid").asString("0");
+            String links = programs.output("nsenter", "--net=/proc/" + pid + "/ns/net", "ip", "-oneline", "link");
             return ports.stream().noneMatch(port -> links.contains("@if" + port.index() + ":"));
         } catch (IOException e) {
             return false; // it has just stopped
         }
-    }
-
-    /** Returns the option with which nsenter enters a container's network. It is invalid for one that has stopped. */
-    private String namespaceOption(ContainerEndpoint endpoint) throws IOException {
-        return "--net=/proc/%s/ns/net"
-                .formatted(endpoint.inspect(docker).at("/State/Pid").asString("0"));
     }
 
     private List<ContainerEndpoint> endpoints() throws IOException {
