@@ -12,6 +12,10 @@ export function useParam(
     (value: string | null) => {
       // Read the URL itself: the last render may not include an earlier change yet.
       const next = new URLSearchParams(window.location.search);
+      // Navigating would return to the caller's page, which may be gone when a request ends.
+      if ((next.get(name) ?? "") === (value ?? "")) {
+        return;
+      }
       if (value === null || value === "") {
         next.delete(name);
       } else {

@@ -42,6 +42,25 @@ test("a limited user is reset, disabled, enabled and deleted", async ({ page, en
   await expect(page.getByText("No users match")).toBeVisible();
 });
 
+test("a deletion's late answer does not reopen the user", async ({ page, enter, network }) => {
+  const held: (() => void)[] = [];
+  network.answer = async (path, init) => {
+    const answer = await network.api(path, init);
+    if (init?.method === "DELETE") {
+      await new Promise<void>((resolve) => held.push(resolve));
+    }
+    return answer;
+  };
+  await enter(`${PAGE}/chen.wei`);
+  await page.getByRole("button", { name: "Actions for chen.wei" }).click();
+  await page.getByRole("menuitem", { name: "Delete…" }).click();
+  await page.getByRole("button", { name: "Delete user" }).click();
+  await expect(row(page, "amelie.laurent")).toBeVisible();
+  held.forEach((release) => release());
+  await expect(page.getByText("chen.wei is removed")).toBeVisible();
+  expect(location.pathname).toBe(PAGE);
+});
+
 test("revoking gives another subscription URL", async ({ page, enter }) => {
   await enter(`${PAGE}?q=amelie`);
   await page
