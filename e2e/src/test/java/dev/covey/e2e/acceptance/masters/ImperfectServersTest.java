@@ -82,7 +82,10 @@ final class ImperfectServersTest {
             VpnSubscriber user = new VpnSubscriber(client, link, webServer());
             user.start(TestMachines.program("sing-box", "COVEY_SING_BOX"));
             until("the user downloads", () -> user.downloads(DOWNLOAD));
-            assertThat(TestMachines.asked(first, "events").toString()).doesNotContain("node_lost");
+            assertThat(TestMachines.asked(first, "events").path("items"))
+                    .isNotEmpty()
+                    .filteredOn(event -> event.toString().contains("node_lost"))
+                    .isEmpty();
 
             machines.swap(first, worker);
             assertThat(user.downloads(DOWNLOAD)).as("after the swap").isTrue();

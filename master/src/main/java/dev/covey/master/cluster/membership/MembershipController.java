@@ -128,6 +128,7 @@ public final class MembershipController implements Controller {
         return new NodeCondition(
                 node,
                 heard.isPresent(),
+                heard.isPresent() && liveness.lastTwoWayContact(node).isEmpty(),
                 Duration.ofNanos(context.nanos() - heard.orElse(liveness.since())),
                 liveness.isLate(node),
                 observed.alerts(),

@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
  * as a member of the database.
  *
  * @param heard whether its agent has registered in this leader term
+ * @param connecting whether it has registered in this leader term, but has sent no heartbeat yet. A slow agent gives up
+ *     on a registration that the master still accepts. It tries the other masters next, and cannot report its slowness.
  * @param silence time since its last heartbeat, or since the term began
  * @param late whether its heartbeats have recently been late
  * @param alerts the alerts that the node last reported
@@ -26,6 +28,7 @@ import java.util.stream.Collectors;
 record NodeCondition(
         String node,
         boolean heard,
+        boolean connecting,
         Duration silence,
         boolean late,
         List<HostAlert> alerts,
@@ -45,6 +48,7 @@ record NodeCondition(
     /** Returns how long the node may be unresponsive, which is longer if it is known to be slow or to restart. */
     Duration timeout(Duration nodeTimeout) {
         boolean slow = late
+                || connecting
                 || !measured().isEmpty()
                 || (masterIsSlow && !heard)
                 || quorum.member(node)

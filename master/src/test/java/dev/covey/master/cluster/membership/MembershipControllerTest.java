@@ -37,6 +37,7 @@ class MembershipControllerTest {
             new HashMap<>(Map.of("m0", MemberHealth.REACHABLE, "m9", MemberHealth.REACHABLE));
     private String active = "m0";
     private long since;
+    private boolean onlyRegistered;
     private final EngineFixture bench = new EngineFixture(new MembershipController(
             new NodeLiveness() {
                 @Override
@@ -51,7 +52,7 @@ class MembershipControllerTest {
 
                 @Override
                 public Optional<Long> lastTwoWayContact(String node) {
-                    return lastHeard(node);
+                    return lastHeard(node).filter(_ -> !onlyRegistered);
                 }
 
                 @Override
@@ -271,6 +272,31 @@ class MembershipControllerTest {
 
         bench.pass(Duration.ofSeconds(2));
         assertThat(events()).containsExactly("node_ready", "node_slow", "node_lost");
+    }
+
+    @Test
+    void aNodeThatMissedItsWelcomeHasAMinuteToConnectAgain() {
+        bench.seed.node("w1", NodeRole.WORKER);
+        onlyRegistered = true;
+        wake();
+
+        bench.pass(Duration.ofSeconds(59));
+        assertThat(events()).containsExactly("node_ready", "node_slow");
+
+        bench.pass(Duration.ofSeconds(2));
+        assertThat(status().state()).isEqualTo(State.LOST);
+    }
+
+    @Test
+    void theFirstHeartbeatEndsTheLongerTimeout() {
+        bench.seed.node("w1", NodeRole.WORKER);
+        onlyRegistered = true;
+        wake();
+        onlyRegistered = false;
+        beat();
+
+        bench.pass(Duration.ofSeconds(13));
+        assertThat(events()).containsExactly("node_ready", "node_lost");
     }
 
     @Test
