@@ -143,7 +143,8 @@ export_guest_images() {
     ! grep -qE '(ChaosTest|Guest|VirtualMachine|Migration|Qemu)[^. ]*$' <<<"$classes" ||
         images+=(tiny)
     [[ $classes != *.DebianGuestTest* ]] || images+=(debian)
-    ! grep -qE '\.(SharedHost|DebianPackage|Debian13)Test$' <<<"$classes" || images+=(debian13)
+    ! grep -qE '\.(SharedHost|DebianPackage|Debian13|ImperfectServers)Test$' <<<"$classes" ||
+        images+=(debian13)
     ! grep -qwFf <(journeys) <<<"$classes" || images+=(debian13)
     [[ $classes != *.Debian13Test* ]] || images+=(debian13-vm)
     [[ $classes != *.WordPressTest* ]] || images+=(wordpress)
