@@ -133,6 +133,8 @@ build_all() {
     etcd=$(need_etcd) && fs=$(need_fs) && xray=$(need_xray) || exit 1
     build_console
     say "building the program"
+    # Maven only adds to this folder, so the jars of earlier versions would stay in the program.
+    rm -rf "$root/node/target/app/lib"
     run_maven -q -Dquick -pl node -am package >"$log" 2>&1 || {
         grep -E 'ERROR|BUILD' "$log" | head -n 30 >&2
         die "The program failed to build. The log is $log."
