@@ -16,7 +16,6 @@ import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
@@ -101,8 +100,7 @@ public final class EmbeddedHttpServer implements AutoCloseable {
     public static EmbeddedHttpServer start(Path socket, Function<ApiRequest, ApiResponse> handler, TaskRunner tasks)
             throws IOException {
         Files.deleteIfExists(socket);
-        var connector =
-                new UnixDomainServerConnector(server(handler, tasks), 1, 1, HttpProtocols.plain(HttpLimits.PUBLIC));
+        var connector = new UnixSocketConnector(server(handler, tasks), HttpProtocols.plain(HttpLimits.PUBLIC));
         connector.setUnixDomainPath(socket);
         connector.setAcceptQueueSize(BACKLOG);
         connector.setIdleTimeout(HttpLimits.PUBLIC.idle().toMillis());

@@ -45,6 +45,13 @@ final class LimitedConnector extends ServerConnector {
         addBean(new NodeRecognizer());
     }
 
+    /**
+     * Closing the listening socket is enough to end the accepting thread. If an interrupt arrives together with a
+     * connection, the JDK's {@code accept} throws, and leaves that connection open without an owner.
+     */
+    @Override
+    protected void interruptAcceptors() {}
+
     /** Jetty forgets a connection that it accepts while it stops. Its client would wait for an answer forever. */
     @Override
     protected void doStop() throws Exception {
@@ -94,7 +101,8 @@ final class LimitedConnector extends ServerConnector {
         ClientConnection client = new ClientConnection(channel, limits, () -> disconnect(channel));
         clients.put(channel, client);
         deadlines.start();
-        if (client.admit()) {
+        // This thread may outlast doStop.
+        if (client.admit() && isRunning()) {
             super.configure(socket); // sets TCP_NODELAY
         } else {
             disconnect(channel);
