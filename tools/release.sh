@@ -31,24 +31,20 @@ dev_release() {
     if [ -n "${COVEY_SIGNING_KEY:-}" ]; then sign_again "$out"; else sign_for_trial "$out"; fi ||
         die "Cannot sign the release."
     # A commit that has its tag is only being built again.
-    is_candidate || [[ ${COVEY_SAMPLES:-} == no || -n $(git tag --points-at) ]] ||
+    is_unreleased || [[ ${COVEY_SAMPLES:-} == no || -n $(git tag --points-at) ]] ||
         write_samples || exit 1
     say "Covey $version is in $out."
 }
 
-is_candidate() { grep -qx '## Unreleased' CHANGELOG.md; }
+is_unreleased() { grep -qx '## Unreleased' CHANGELOG.md; }
 
-# Writes what later builds must stay compatible with. A release replaces its candidate's samples.
+# Writes what later builds must stay compatible with.
 write_samples() (
     local version new=$root/build/samples
+    # Samples of a development build would hide what breaks the last release.
+    ! is_unreleased || die "Only a release has samples. Start at step 1 of docs/releasing.md."
     version=$(package_version | sed 's/~snapshot//')
     [ ! -d "compatibility/$version" ] || die "compatibility/$version exists, and must never change."
-    if is_candidate; then
-        # A later candidate would hide what breaks the last release.
-        ! compgen -G 'compatibility/*[0-9]' >/dev/null ||
-            die "Only the first release has samples of a candidate. Make the release."
-        version+=-rc
-    fi
     [ -z "$(git status --porcelain)" ] || die "Commit your changes first: samples name a commit."
     say "writing the samples of $version"
     rm -rf "$new" && mkdir -p "$new" && cp -r compatibility/development/. "$new" &&
@@ -56,8 +52,7 @@ write_samples() (
         "$(find_buf)" build --exclude-source-info -o "$new/protocol.binpb" &&
         ./dev test ClusterSamplesTest "-Dcovey.newSamples=$new" && [ -s "$new/node.tar.gz" ] ||
         die "Cannot write the samples. That needs root, for a cluster with containers."
-    rm -rf compatibility/*-rc && mv "$new" "compatibility/$version" &&
-        say "Commit the folder compatibility/$version."
+    mv "$new" "compatibility/$version" && say "Commit the folder compatibility/$version."
 )
 
 check_release_machine() {

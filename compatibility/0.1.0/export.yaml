@@ -77,7 +77,7 @@ fallback: false
 idleTimeoutSeconds: 600
 connectionLogSeconds: 0
 shortIds:
-  - "6e39d2816155d14d"
+  - "6d376883d8c1255f"
 ---
 kind: plan
 name: basic
@@ -104,7 +104,7 @@ diskBytes: 0
 ---
 kind: keypair
 name: anna
-publicKey: "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIATsWTsxotK7DtVB7XnnFD8PILzdpCU6uQ7yPkhri9El sample"
+publicKey: "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAILvY0WhVFELpDebvdwQ5uRxdFOlmieCUmaXKFwo0ULpc sample"
 ---
 kind: secret
 name: password
