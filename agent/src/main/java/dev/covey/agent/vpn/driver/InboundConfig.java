@@ -9,6 +9,7 @@ import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.LinkRelayItem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -138,6 +139,16 @@ public record InboundConfig(
         return site.orElseThrow();
     }
 
+    /**
+     * Whether requests for imported subscription URLs pass its Reality listener, which must then name their clients.
+     */
+    public boolean relaysImportedUrls() {
+        return importedUrls.isPresent()
+                && site.isPresent()
+                && localSite.isEmpty()
+                && placement.address().isEmpty();
+    }
+
     /** Returns a copy that listens elsewhere. */
     public InboundConfig at(ListenerPlacement other) {
         return new InboundConfig(
@@ -163,8 +174,12 @@ public record InboundConfig(
         List<Object> handshake = placement.handshakes()
                 ? List.of(site, localSite, privateKey, shortIds, serverNames, certificate)
                 : List.of();
-        String all = Json.text(List.of(stack, port, sniffing, placement, handshake));
-        return Sha256Digests.hex(all).substring(0, FINGERPRINT_LENGTH);
+        List<Object> all = new ArrayList<>(List.of(stack, port, sniffing, placement, handshake));
+        // Settings that 0.1.0 lacks count only where they are used, so that an upgrade replaces no other listener.
+        if (relaysImportedUrls()) {
+            all.add("xver");
+        }
+        return Sha256Digests.hex(Json.text(all)).substring(0, FINGERPRINT_LENGTH);
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.covey.agent.vpn.driver.LocalSite;
 import dev.covey.agent.vpn.driver.PortLayout;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
-import dev.covey.model.net.HostPort;
 import dev.covey.runtime.ids.IdGenerator;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,9 +63,7 @@ final class CoreRouter {
         if (inbound.localSite().isPresent()) {
             return LocalSite.HOST + ":" + inbound.localSite().get().port();
         }
-        return inbound.site().isEmpty()
-                ? ""
-                : relayTo(api, inbound.masquerade()).address();
+        return inbound.site().isEmpty() ? "" : relayFor(api, inbound).address();
     }
 
     /** A port gets its fronts once an inbound is open on it, which shows that no other program has the port. */
@@ -93,13 +90,13 @@ final class CoreRouter {
         return fronts;
     }
 
-    private MasqueradeRelay relayTo(CoreApi api, HostPort site) throws DriverException {
+    private MasqueradeRelay relayFor(CoreApi api, InboundConfig inbound) throws DriverException {
         for (MasqueradeRelay relay : relays(api.tags())) {
-            if (relay.site().equals(site)) {
+            if (relay.serves(inbound)) {
                 return relay;
             }
         }
-        MasqueradeRelay relay = MasqueradeRelay.onFreePort(site);
+        MasqueradeRelay relay = MasqueradeRelay.onFreePort(inbound);
         api.addInbound(compiler.listener(relay.config()), Map.of());
         return relay;
     }
@@ -163,9 +160,7 @@ final class CoreRouter {
 
     private void closeUnusedRelays(CoreApi api) throws DriverException {
         for (MasqueradeRelay relay : relays(api.tags())) {
-            if (inbounds.values().stream()
-                    .filter(each -> each.localSite().isEmpty())
-                    .noneMatch(each -> each.site().equals(Optional.of(relay.site())))) {
+            if (inbounds.values().stream().noneMatch(relay::serves)) {
                 api.removeInbound(relay.tag());
             }
         }

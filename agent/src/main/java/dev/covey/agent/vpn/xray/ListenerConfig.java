@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.ListenerPlacement;
+import dev.covey.agent.vpn.driver.LocalSite;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostLiterals;
@@ -133,7 +134,9 @@ final class ListenerConfig {
         if (inbound.localSite().isEmpty()) {
             settings.put("limitFallbackUpload", FALLBACK_LIMIT);
             settings.put("limitFallbackDownload", FALLBACK_LIMIT);
-        } else if (inbound.localSite().get().proxyProtocol()) {
+        }
+        if (inbound.relaysImportedUrls()
+                || inbound.localSite().filter(LocalSite::proxyProtocol).isPresent()) {
             settings.put("xver", 2);
         }
         return settings;

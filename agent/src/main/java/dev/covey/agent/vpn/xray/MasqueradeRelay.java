@@ -1,6 +1,7 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.DriverException;
+import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.model.net.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,13 +15,21 @@ import java.util.regex.Pattern;
 /**
  * A loopback listener in the core between Reality and a masquerade site. Reality forwards whatever an unauthenticated
  * client sends; the relay lets routing check the TLS server name first.
+ *
+ * @param proxyProtocol whether each connection starts with a PROXY header that names the client
  */
-record MasqueradeRelay(int port, HostPort site) {
+record MasqueradeRelay(int port, HostPort site, boolean proxyProtocol) {
     private static final String LOOPBACK = "127.0.0.1";
-    private static final Pattern TAG = Pattern.compile("relay/(\\d{1,5})/(.+)");
+    private static final Pattern TAG = Pattern.compile("(proxied-)?relay/(\\d{1,5})/(.+)");
 
-    static MasqueradeRelay onFreePort(HostPort site) throws DriverException {
-        return new MasqueradeRelay(freeLoopbackPort(), site);
+    static MasqueradeRelay onFreePort(InboundConfig inbound) throws DriverException {
+        return new MasqueradeRelay(freeLoopbackPort(), inbound.masquerade(), inbound.relaysImportedUrls());
+    }
+
+    boolean serves(InboundConfig inbound) {
+        return inbound.localSite().isEmpty()
+                && inbound.site().equals(Optional.of(site))
+                && inbound.relaysImportedUrls() == proxyProtocol;
     }
 
     static int freeLoopbackPort() throws DriverException {
@@ -36,12 +45,14 @@ record MasqueradeRelay(int port, HostPort site) {
         Matcher parts = TAG.matcher(tag);
         return parts.matches()
                 ? Optional.of(new MasqueradeRelay(
-                        Integer.parseInt(parts.group(1)), HostPort.parse("site", parts.group(2), 443)))
+                        Integer.parseInt(parts.group(2)),
+                        HostPort.parse("site", parts.group(3), 443),
+                        parts.group(1) != null))
                 : Optional.empty();
     }
 
     String tag() {
-        return "relay/" + port + "/" + site;
+        return (proxyProtocol ? "proxied-relay/" : "relay/") + port + "/" + site;
     }
 
     String address() {
@@ -60,6 +71,8 @@ record MasqueradeRelay(int port, HostPort site) {
                 "dokodemo-door",
                 "settings",
                 Map.of("address", site.host(), "port", site.port(), "network", "tcp"),
+                "streamSettings",
+                Map.of("sockopt", Map.of("acceptProxyProtocol", proxyProtocol)),
                 "sniffing",
                 Map.of("enabled", true, "destOverride", List.of("tls"), "routeOnly", true));
     }

@@ -102,7 +102,9 @@ final class RoutingRules {
                                         .map(host -> "regexp:" + HostLiterals.hostPattern(host))
                                         .toList()),
                         use(new CoreOutbound(
-                                "freedom", Map.of("redirect", LocalSite.HOST + ":" + links.getPort()), Map.of()))));
+                                "freedom",
+                                Map.of("redirect", LocalSite.HOST + ":" + links.getPort(), "proxyProtocol", 2),
+                                Map.of()))));
     }
 
     private static List<String> exactly(Stream<String> names) {
@@ -139,7 +141,7 @@ final class RoutingRules {
         }
 
         add(Map.of("inboundTag", tag, "protocol", tls), BaseConfig.BLOCK);
-        // The core waits only 200 ms for the name, which a user on a lossy network can exceed.
+        // The client sent no name in time. A core of 0.1.0, which may still run, waits only 200 ms for it.
         add(Map.of("inboundTag", tag), BaseConfig.HANDSHAKE_ONLY);
     }
 

@@ -25,9 +25,9 @@ final class ClientConnection {
     private static final Duration ANONYMOUS_RESPONSE_TIME = Duration.ofMinutes(30);
 
     private final SocketChannel channel;
-    private final InetAddress address;
-    private final boolean fromThisMachine;
-    private final boolean fromProxy;
+    private volatile InetAddress address;
+    private volatile boolean fromThisMachine;
+    private volatile boolean fromProxy;
     private final ClientLimits limits;
     private final Runnable evict;
     private final long acceptedAt;
@@ -72,6 +72,18 @@ final class ClientConnection {
             return false;
         }
         moveTo(limits.silent);
+        return true;
+    }
+
+    /** Counts the connection for the client behind a relay; returns false if that client connects too often. */
+    boolean relayedFrom(InetAddress client) {
+        address = client;
+        fromThisMachine = client.equals(channel.socket().getLocalAddress());
+        fromProxy = limits.policy.isProxy(client);
+        if (!withinRate(limits.connectionRate, 1)) {
+            return false;
+        }
+        moveTo(limits.anonymous);
         return true;
     }
 

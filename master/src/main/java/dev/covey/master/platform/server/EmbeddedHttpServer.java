@@ -79,6 +79,9 @@ public final class EmbeddedHttpServer implements AutoCloseable {
                 .orElseGet(() -> HttpProtocols.plain(limits));
         var connector = new LimitedConnector(
                 server(handler, tasks), new ClientLimits(limits, listen.policy(), clock), tasks, protocols);
+        if (listen.policy().behindRelay()) {
+            connector.acceptProxyHeaders();
+        }
         connector.setHost(listen.host());
         connector.setPort(listen.port());
         connector.setAcceptQueueSize(BACKLOG);

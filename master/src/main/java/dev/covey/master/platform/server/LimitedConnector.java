@@ -5,6 +5,7 @@ import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -15,11 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
 import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.ProxyConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.IO;
@@ -68,7 +71,15 @@ final class LimitedConnector extends ServerConnector {
     }
 
     private static EndPoint belowTls(EndPoint endPoint) {
-        return endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
+        return endPoint instanceof EndPoint.Wrapper layer ? belowTls(layer.unwrap()) : endPoint;
+    }
+
+    /**
+     * Applies the limits to the client that a PROXY header names, instead of to the relay. Call it before the start.
+     */
+    void acceptProxyHeaders() {
+        addFirstConnectionFactory(new ProxyConnectionFactory(getDefaultProtocol()));
+        addBean(new RelayedClients());
     }
 
     /** Closes connections that have missed a deadline. Jetty only measures time without a byte. */
@@ -129,6 +140,20 @@ final class LimitedConnector extends ServerConnector {
             getExecutor().execute(() -> endPoint.close(new ClosedChannelException()));
         }
         Optional.ofNullable(clients.remove(channel)).ifPresent(ClientConnection::closed);
+    }
+
+    /** Runs between the PROXY header and the TLS handshake, which is the expensive part of a connection. */
+    private final class RelayedClients implements Connection.Listener {
+        @Override
+        public void onOpened(Connection connection) {
+            if (connection.getEndPoint() instanceof ProxyConnectionFactory.ProxyEndPoint relayed
+                    && relayed.getRemoteSocketAddress() instanceof InetSocketAddress source
+                    && belowTls(relayed) instanceof LimitedEndPoint endPoint
+                    && !endPoint.client.relayedFrom(source.getAddress())) {
+                disconnect(endPoint.getChannel());
+                connection.close();
+            }
+        }
     }
 
     /** The handshake verifies a client certificate, so showing one authenticates a node. */

@@ -17,14 +17,29 @@ import java.util.function.Supplier;
  * @param explainsErrorsTo selects the clients that get an explanation, and not only a status code, when the server
  *     itself refuses a request
  * @param servesNodes whether the listener asks clients for a certificate, which few web servers do
+ * @param behindRelay whether a connection may start with a PROXY header that names its client; only for TLS on loopback
  */
 public record ListenerPolicy(
-        Supplier<List<CidrBlock>> trustedProxies, Predicate<RequestPeer> explainsErrorsTo, boolean servesNodes) {
+        Supplier<List<CidrBlock>> trustedProxies,
+        Predicate<RequestPeer> explainsErrorsTo,
+        boolean servesNodes,
+        boolean behindRelay) {
 
     /** Trusts no proxy and explains errors to everybody. */
     public static final ListenerPolicy DEFAULT = new ListenerPolicy(List::of, _ -> true, true);
 
     private static final int MAX_HOPS = 8;
+
+    /** Creates a policy that accepts no PROXY header. */
+    public ListenerPolicy(
+            Supplier<List<CidrBlock>> trustedProxies, Predicate<RequestPeer> explainsErrorsTo, boolean servesNodes) {
+        this(trustedProxies, explainsErrorsTo, servesNodes, false);
+    }
+
+    /** Returns a copy that does or does not accept PROXY headers. */
+    public ListenerPolicy withRelay(boolean relayed) {
+        return new ListenerPolicy(trustedProxies, explainsErrorsTo, servesNodes, relayed);
+    }
 
     /** Returns a policy that explains errors to nobody, and asks for no certificate. */
     public static ListenerPolicy terse(Supplier<List<CidrBlock>> trustedProxies) {

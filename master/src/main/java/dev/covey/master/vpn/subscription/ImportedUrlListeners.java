@@ -55,7 +55,13 @@ public final class ImportedUrlListeners implements AutoCloseable {
         this.clock = clock;
         Function<Optional<SSLContext>, ListenerSet> listeners = tls -> new ListenerSet(
                 at -> EmbeddedHttpServer.start(
-                        new EmbeddedHttpServer.Listen(at.host(), at.port(), tls, template.bounds(), template.policy()),
+                        new EmbeddedHttpServer.Listen(
+                                at.host(),
+                                at.port(),
+                                tls,
+                                template.bounds(),
+                                template.policy()
+                                        .withRelay(tls.isPresent() && at.host().equals(LOOPBACK))),
                         request -> route.onPanelPort(request, at.port()),
                         clock,
                         tasks),

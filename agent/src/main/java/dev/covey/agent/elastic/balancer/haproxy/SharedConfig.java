@@ -174,7 +174,10 @@ final class SharedConfig {
         links.getHostsList()
                 .forEach(host -> lines.add("    use_backend imported-urls if { req.ssl_sni -i -m reg "
                         + HostLiterals.hostPattern(host) + " }"));
-        lines.addAll(List.of("backend imported-urls", "    mode tcp", "    server node 127.0.0.1:" + links.getPort()));
+        lines.addAll(List.of(
+                "backend imported-urls",
+                "    mode tcp",
+                "    server node 127.0.0.1:" + links.getPort() + " send-proxy-v2"));
     }
 
     private void https(String address, List<String> limit) {

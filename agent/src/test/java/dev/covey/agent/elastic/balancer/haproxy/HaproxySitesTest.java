@@ -10,6 +10,7 @@ import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.agent.platform.requests.TaskOutput;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.net.FreePorts;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,6 +123,9 @@ final class HaproxySitesTest {
             assertReaches(one, () -> secure("shop.example.org", "/"));
             var _ = threads.submit(() -> SiteTestCertificate.shown(tls, "panel.example.org"));
             try (Socket passed = node.accept()) {
+                ByteBuffer header = ByteBuffer.wrap(passed.getInputStream().readNBytes(16));
+                assertThat(header.array()).as("a PROXY header").startsWith(Json.utf8("\r\n\r\n\0\r\nQUIT\n"));
+                passed.getInputStream().skipNBytes(header.getShort(14));
                 assertThat(passed.getInputStream().read())
                         .as("a TLS handshake record")
                         .isEqualTo(22);
