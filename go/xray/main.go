@@ -2,7 +2,8 @@
 // command "serve", every connection passes through a tracker that knows its user, can close it,
 // and counts its bytes while the kernel forwards them (docs/decisions/0098).
 //
-// The command "run" is plain Xray, which Covey uses as a client. The other commands are Xray's own.
+// The command "run" is plain Xray, which Covey uses as a client. The command "check-site" tests a
+// masquerade site. The other commands are Xray's own.
 package main
 
 import (
@@ -21,7 +22,7 @@ import (
 func main() {
 	base.RootCommand.Long = "Covey's VPN core, which is built on Xray."
 	base.RootCommand.Commands = append(base.RootCommand.Commands,
-		serveCommand(), runCommand(), versionCommand())
+		serveCommand(), runCommand(), checkSiteCommand(), versionCommand())
 	base.Execute()
 }
 

@@ -9,8 +9,12 @@ import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.net.HostPort;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.preflight.PreflightChecks;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +30,21 @@ final class DefaultVpnSetup {
     static final String USER = "first";
 
     private static final String API = "/v1/clusters/self";
-    private static final String DEFAULT_SITE = "www.microsoft.com";
+
+    /** Well-known sites that are served all over the world. None is used without passing its check. */
+    static final List<String> SITES = List.of(
+            "www.amd.com",
+            "www.nvidia.com",
+            "www.samsung.com",
+            "www.oracle.com",
+            "www.mozilla.org",
+            "www.python.org",
+            "www.asus.com",
+            "dl.google.com");
+
+    /** No further site is tried after this time. Behind a firewall, each takes seconds to fail. */
+    private static final Duration SEARCH_TIME = Duration.ofSeconds(10);
+
     private static final int HTTPS = 443;
 
     private final ApiClient client;
@@ -42,8 +60,8 @@ final class DefaultVpnSetup {
     }
 
     /**
-     * Creates the missing resources. A site that the user has chosen is used even if it fails its check. If the default
-     * site fails, as it does offline, the inbound is left out, because nobody could connect to it.
+     * Creates the missing resources. A site that the user has chosen is used even if it fails its check. If all default
+     * sites fail, as they do offline, the inbound is left out, because nobody could connect to it.
      */
     void create(NodeFile node, @Nullable String masquerade, int port) {
         List<Api.Resource> routes = list("routes");
@@ -66,27 +84,51 @@ final class DefaultVpnSetup {
         Api.CreateInboundRequest body = new Api.CreateInboundRequest()
                 .name("inbound-1")
                 .node(node.nodeId())
-                .masquerade(masquerade == null ? DEFAULT_SITE : masquerade)
                 .port(port)
                 .route(route);
+        if (masquerade != null) {
+            createWithChosenSite(body.masquerade(masquerade));
+        } else if (!createWithDefaultSite(body, node.nodeId())) {
+            remarks.add(
+                    "The VPN has no inbound yet: it needs a TLS 1.3 site to look like, and the default sites are out of reach or unsuitable.");
+            remarks.add("  Add one later:  covey inbound create inbound-1 --node %s --port %d --route %s"
+                            .formatted(ShellWords.quote(node.name()), port, ShellWords.quote(route))
+                    + " --masquerade HOST");
+            remarks.add("  Try it offline: covey demo");
+        }
+    }
+
+    private void createWithChosenSite(Api.CreateInboundRequest body) {
+        tryToCreate(body).ifPresent(refusal -> {
+            remarks.add("The masquerade site failed its check: %s The inbound is made, but"
+                            .formatted(refusal.getMessage())
+                    + " nobody can connect until the site works: the cluster will be"
+                    + " Degraded. Choose another with 'covey inbound update inbound-1" + " --masquerade HOST'.");
+            client.post(API + "/inbounds?force=true", body);
+        });
+    }
+
+    /** The node's random id decides where the search starts, so that clusters look like different sites. */
+    boolean createWithDefaultSite(Api.CreateInboundRequest body, String nodeId) {
+        List<String> sites = new ArrayList<>(SITES);
+        Collections.rotate(sites, nodeId.hashCode());
+        Clock clock = Clock.system();
+        long start = clock.nanos();
+        return sites.stream()
+                .takeWhile(_ -> clock.since(start).compareTo(SEARCH_TIME) < 0)
+                .anyMatch(site -> tryToCreate(body.masquerade(site)).isEmpty());
+    }
+
+    /** Returns the refusal if the site fails its check, and throws any other. */
+    private Optional<CliException> tryToCreate(Api.CreateInboundRequest body) {
         try {
             client.post(API + "/inbounds", body);
-        } catch (CliException exception) {
-            if (masquerade == null && exception.code().startsWith("masquerade_")) {
-                remarks.add("The VPN has no inbound yet: it needs a TLS 1.3 site to look like, and " + DEFAULT_SITE
-                        + " is out of reach.");
-                remarks.add("  Add one later:  covey inbound create inbound-1 --node %s --port %d --route %s"
-                                .formatted(ShellWords.quote(node.name()), port, ShellWords.quote(route))
-                        + " --masquerade HOST");
-                remarks.add("  Try it offline: covey demo");
-                return;
+            return Optional.empty();
+        } catch (CliException refusal) {
+            if (!refusal.code().startsWith("masquerade_")) {
+                throw refusal;
             }
-            remarks.add("The masquerade site failed its check: %s The inbound is made, but"
-                            .formatted(exception.getMessage())
-                    + " nobody can connect until the site answers: the cluster will be"
-                    + " Degraded. Choose another with 'covey inbound update inbound-1"
-                    + " --masquerade HOST'.");
-            client.post(API + "/inbounds?force=true", body);
+            return Optional.of(refusal);
         }
     }
 

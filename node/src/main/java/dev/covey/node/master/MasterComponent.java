@@ -37,7 +37,7 @@ import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
-import dev.covey.master.vpn.inbounds.TlsProbe;
+import dev.covey.master.vpn.inbounds.RealityProbe;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.ControlPlane;
 import dev.covey.master.wiring.MasterApi;
@@ -61,6 +61,7 @@ import dev.covey.node.member.MemberComponent;
 import dev.covey.node.member.MembershipVerifier;
 import dev.covey.node.member.StoreComponent;
 import dev.covey.node.program.InstallDirectory;
+import dev.covey.node.program.XrayLocator;
 import dev.covey.node.upgrade.SignedReleases;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.identity.TlsCredentials;
@@ -180,7 +181,7 @@ public final class MasterComponent implements MemberComponent {
                 context.clock());
         importer =
                 new ImportProcess(home.resolve("bin/covey"), context.directory().root(), context.tasks());
-        products = AllProducts.of(new TlsProbe(), Optional.of(importer));
+        products = AllProducts.of(new RealityProbe(XrayLocator.find()), Optional.of(importer));
         addresses = new KernelHostAddresses(node.listen());
         zone = stack.add(
                 new ZoneServer(store, node.nodeId(), context.tasks(), context.clock(), products.serviceNames()));

@@ -9,6 +9,7 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.ValueFormat;
@@ -36,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record InboundKind(StoreSealer seals, SiteProbe probe) {
 
     private static final QueryParameter FORCE =
-            QueryParameter.flag("force", "Skips the check that the masquerade site is reachable and speaks TLS 1.3.");
+            QueryParameter.flag("force", "Skips the Reality handshake that checks the masquerade site.");
 
     private static final String OPENED =
             "Warning: every user of this inbound can now reach {allowedNetworks} on all ports, from behind your firewall.";
@@ -205,15 +206,26 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         SiteProbe.Finding finding = probe.probe(HostPort.parse(field, site, 443));
         switch (finding) {
             case GOOD -> {}
-            case NO_TLS_1_3 ->
-                throw CommandPreconditions.conflict(
-                        "masquerade_no_tls13",
-                        "Site '%s' does not support TLS 1.3.".formatted(site) + " Choose another site, or use force.");
-            case UNREACHABLE ->
-                throw CommandPreconditions.conflict(
-                        "masquerade_unreachable",
-                        "Site '%s' is not reachable from this master.".formatted(site)
-                                + " Choose another site, or use force.");
+            case NO_TLS_1_3 -> throw unusable("masquerade_no_tls13", site, "does not support TLS 1.3");
+            case TOO_LARGE ->
+                throw unusable(
+                        "masquerade_too_large",
+                        site,
+                        "has a certificate chain that exceeds Reality's limit of 8,192 bytes");
+            case INCOMPATIBLE ->
+                throw unusable(
+                        "masquerade_incompatible",
+                        site,
+                        "fails the Reality handshake, which needs the key exchange X25519");
+            case UNCHECKED ->
+                throw unusable(
+                        "masquerade_unchecked", site, "cannot be checked, because this master cannot run the VPN core");
+            case UNREACHABLE -> throw unusable("masquerade_unreachable", site, "is not reachable from this master");
         }
+    }
+
+    private static ProblemException unusable(String code, String site, String why) {
+        return CommandPreconditions.conflict(
+                code, "Site '%s' %s. Choose another site, or use force.".formatted(site, why));
     }
 }

@@ -8,10 +8,16 @@ public interface SiteProbe {
 
     /** The result of a probe. */
     enum Finding {
-        /** It answers and speaks TLS 1.3. */
+        /** A Reality handshake with it succeeds. */
         GOOD,
         /** It answers, but without TLS 1.3. */
         NO_TLS_1_3,
+        /** Its handshake does not fit into Reality's buffer. */
+        TOO_LARGE,
+        /** It speaks TLS 1.3 in a way that Reality cannot imitate. */
+        INCOMPATIBLE,
+        /** The check itself could not run. */
+        UNCHECKED,
         /** It does not answer. */
         UNREACHABLE
     }

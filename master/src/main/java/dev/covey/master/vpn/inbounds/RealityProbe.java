@@ -1,0 +1,59 @@
+package dev.covey.master.vpn.inbounds;
+
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.runtime.task.Deadline;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Probes a masquerade site with a real Reality handshake, which {@code go/xray/site.go} makes in a process of its own.
+ *
+ * @param core the program of the VPN core; empty if it is not installed
+ */
+public record RealityProbe(Optional<Path> core) implements SiteProbe {
+    /** The program has shorter timeouts of its own. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private static final int MAX_OUTPUT_BYTES = 100;
+
+    @Override
+    public Finding probe(HostPort site) {
+        try {
+            String address =
+                    OutboundPolicy.ADMINISTRATOR.resolve(site.host()).getFirst().getHostAddress();
+            return core.map(program -> run(program, InboundEndpoint.inUrl(address) + ":" + site.port(), site.host()))
+                    .orElse(Finding.UNCHECKED);
+        } catch (IOException e) {
+            return Finding.UNREACHABLE;
+        }
+    }
+
+    private static Finding run(Path program, String address, String name) {
+        ProcessBuilder builder = new ProcessBuilder(
+                        program.toString(), "check-site", "-address=" + address, "-name=" + name)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().clear();
+        try {
+            Process process = builder.start();
+            try (var _ = new Deadline(TIMEOUT, process::destroyForcibly);
+                    InputStream output = process.getErrorStream()) {
+                String word = new String(output.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.US_ASCII);
+                return Stream.of(Finding.values())
+                        .filter(finding -> finding.name().equals(word))
+                        .findFirst()
+                        .orElse(Finding.UNCHECKED);
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException e) {
+            return Finding.UNCHECKED;
+        }
+    }
+}
