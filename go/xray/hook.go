@@ -20,6 +20,7 @@ import (
 
 // checkedDispatcher is Xray's dispatcher, except that an invalid destination is an error. Xray's
 // would panic, and a user of Shadowsocks 2022 can send such a destination in a UDP packet.
+// It also decides how the name in a request is used for routing.
 type checkedDispatcher struct{ dispatcher.DefaultDispatcher }
 
 func (d *checkedDispatcher) Dispatch(
@@ -28,7 +29,17 @@ func (d *checkedDispatcher) Dispatch(
 	if !to.IsValid() {
 		return nil, errors.New("invalid destination")
 	}
-	return d.DefaultDispatcher.Dispatch(ctx, to)
+	return d.DefaultDispatcher.Dispatch(withNameFallback(ctx, to), to)
+}
+
+func (d *checkedDispatcher) DispatchLink(
+	ctx context.Context, to net.Destination, link *transport.Link,
+) error {
+	if !to.IsValid() {
+		return errors.New("invalid destination")
+	}
+	routeByServerName(ctx, link, to)
+	return d.DefaultDispatcher.DispatchLink(withNameFallback(ctx, to), to, link)
 }
 
 // Xray creates each of its parts from a message, by the message's type. This part has no settings.

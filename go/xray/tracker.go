@@ -83,7 +83,7 @@ func (t *tracker) serve(ctx context.Context, link *transport.Link, handler outbo
 		c.close()
 		return
 	}
-	t.report(event{c.client, lastOutbound(ctx).OriginalTarget.String(), handler.Tag()})
+	t.report(event{c.client, lastOutbound(ctx).Target.String(), handler.Tag()})
 	forward(ctx, link, handler, &c.gate)
 }
 
