@@ -23,6 +23,9 @@ final class ConfigCompiler {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    /** The exit code of a process after SIGKILL. */
+    private static final int KILLED = 128 + 9;
+
     private final Path binary;
     private final TaskRunner tasks;
 
@@ -74,6 +77,11 @@ final class ConfigCompiler {
         byte[] compiled = process.getErrorStream().readAllBytes();
         int exit = process.onExit().join().exitValue();
         timeout.cancel();
+        if (exit == KILLED) {
+            throw new DriverException(
+                    "The VPN core did not translate its settings within %d s, or was killed. The machine may be overloaded."
+                            .formatted(TIMEOUT.toSeconds()));
+        }
         if (exit != 0) {
             // Its message may quote a key.
             throw new DriverException("The VPN core rejected its settings with exit code "
