@@ -49,12 +49,12 @@ gofakes3_version=v1.2.0
 # Pebble, for tests only: an ACME service.
 pebble_version=v2.10.3
 
-# sing-box, for tests only: a second, independent client. The tag is what Reality needs.
+# sing-box, for tests only: a second, independent client. Reality and Hysteria2 need the tags.
 sing_box_version=v1.14.1
-sing_box_tags=with_utls
+sing_box_tags=with_utls,with_quic
 
 # Mihomo, for tests only: a third client.
-mihomo_version=v1.19.2
+mihomo_version=v1.19.24
 
 # etcd's benchmark program, for ./dev bench only.
 etcd_benchmark_version=v3.7.3

@@ -38,7 +38,7 @@ install_test_packages() {
 # go_program NAME VERSION PACKAGE [TAGS]: a program that tests use, built once.
 go_program() {
     local home
-    home=$(cache_dir)/$1-$2
+    home=$(cache_dir)/$1-$2${4:+-${4//,/-}}
     [ -x "$home/$1" ] || {
         have go || return 1
         say "getting $1 $2 (Go module proxy; builds for a minute)"
