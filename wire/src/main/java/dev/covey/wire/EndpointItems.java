@@ -1,10 +1,13 @@
 package dev.covey.wire;
 
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.ProtocolStack;
+import dev.covey.wire.v1.ConnectionOptionsItem;
 import dev.covey.wire.v1.EndpointItem;
 import dev.covey.wire.v1.ProtocolStackItem;
+import java.util.List;
 
 /**
  * Converts protocol stacks (protocol and transport) and endpoints to their protobuf messages and back. Invalid messages
@@ -36,7 +39,32 @@ public final class EndpointItems {
                 .setPublicKey(endpoint.publicKey())
                 .setShortId(endpoint.shortId())
                 .setPinnedCertificate(endpoint.pinnedCertificate())
+                .setOptions(item(endpoint.options()))
                 .build();
+    }
+
+    /** Returns the message for the options that workers use. ALPN, multiplexing and fragmentation are only for apps. */
+    public static ConnectionOptionsItem item(ConnectionOptions options) {
+        return ConnectionOptionsItem.newBuilder()
+                .setFingerprint(options.fingerprint())
+                .setXhttpMode(options.xhttpMode())
+                .setXhttpPadding(options.xhttpPadding())
+                .addAllXhttpExtra(options.xhttpExtra())
+                .build();
+    }
+
+    /** Reads options; the empty message stands for the defaults. */
+    public static ConnectionOptions options(ConnectionOptionsItem item) {
+        return item.getFingerprint().isEmpty()
+                ? ConnectionOptions.DEFAULT
+                : new ConnectionOptions(
+                        item.getFingerprint(),
+                        List.of(),
+                        0,
+                        "",
+                        item.getXhttpMode(),
+                        item.getXhttpPadding(),
+                        item.getXhttpExtraList());
     }
 
     /** Reads a protocol and transport; the empty message stands for the default. */
@@ -61,6 +89,7 @@ public final class EndpointItems {
                 item.getHttpHost(),
                 item.getPublicKey(),
                 item.getShortId(),
-                item.getPinnedCertificate());
+                item.getPinnedCertificate(),
+                options(item.getOptions()));
     }
 }

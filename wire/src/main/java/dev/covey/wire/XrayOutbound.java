@@ -5,8 +5,11 @@ import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnAccount;
+import dev.covey.model.vpn.XhttpSetting;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.X509Fingerprint;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -39,12 +42,34 @@ public final class XrayOutbound {
                         .put("shortId", to.shortId());
             case TLS -> {
                 ObjectNode tls = handshake(stream, "tlsSettings", to);
-                to.stack().transport().alpn().forEach(tls.putArray("alpn")::add);
+                to.alpn().forEach(tls.putArray("alpn")::add);
                 pin(to).ifPresent(hash -> tls.put("pinnedPeerCertSha256", hash));
             }
             case NONE -> {}
         }
+        if (to.stack().transport() == ProtocolStack.Transport.XHTTP) {
+            stream.withObjectProperty("xhttpSettings")
+                    .put("mode", to.options().xhttpMode())
+                    .set("extra", xhttp(to.options().xhttpForClient()));
+        } else if (to.options().multiplex() > 0) {
+            // By default, a multiplexing client refuses QUIC.
+            outbound.putObject("mux")
+                    .put("enabled", true)
+                    .put("concurrency", to.options().multiplex())
+                    .put("xudpProxyUDP443", "skip");
+        }
         return outbound.set("streamSettings", stream);
+    }
+
+    /** Returns settings of XHTTP as the object that Xray reads. */
+    public static ObjectNode xhttp(List<XhttpSetting> settings) {
+        ObjectNode all = Json.object();
+        for (XhttpSetting setting : settings) {
+            List<String> path = List.of(setting.name().split("\\.", 2));
+            ObjectNode parent = path.size() == 1 ? all : all.withObjectProperty(path.getFirst());
+            parent.setAll(Json.tree(Map.of(path.getLast(), setting.typedValue())));
+        }
+        return all;
     }
 
     /**
@@ -85,6 +110,6 @@ public final class XrayOutbound {
     private static ObjectNode handshake(ObjectNode stream, String name, InboundEndpoint to) {
         return stream.putObject(name)
                 .put("serverName", to.serverName())
-                .put("fingerprint", InboundEndpoint.FINGERPRINT);
+                .put("fingerprint", to.options().fingerprint());
     }
 }

@@ -11,6 +11,7 @@ import dev.covey.master.cluster.monitoring.MetricsSource;
 import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.OperationJob;
@@ -24,6 +25,7 @@ import dev.covey.master.vpn.devices.DeviceRegistry;
 import dev.covey.master.vpn.history.TrafficCompactor;
 import dev.covey.master.vpn.history.TrafficEndpoints;
 import dev.covey.master.vpn.history.TrafficHistory;
+import dev.covey.master.vpn.imported.CachedEntries;
 import dev.covey.master.vpn.imported.ImportedUserWrites;
 import dev.covey.master.vpn.imported.LinkUseRecorder;
 import dev.covey.master.vpn.imported.PanelKind;
@@ -77,7 +79,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
         StoreSealer seals = api.seals();
         api.add(new InboundKind(seals, probe).declare());
         api.add(SplitListKind.declare());
-        api.add(new RouteFallbacks(InboundKind.withoutProbe(seals)).addTo(RouteKind.declare()));
+        api.add(new RouteFallbacks(InboundKind.withoutProbe(seals), probe).addTo(RouteKind.declare()));
         api.add(PlanKind.declare());
         api.add(ImportedUserWrites.addTo(UserKind.declare(seals), seals));
         api.add(new PanelKind(seals).declare());
@@ -173,6 +175,11 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
     @Override
     public Optional<ProductWorkloads> workloads(ClusterMetrics metrics) {
         return Optional.of(new VpnWorkloads(metrics));
+    }
+
+    @Override
+    public List<DataLossRule> dataLossRules() {
+        return List.of(CachedEntries.RULE);
     }
 
     @Override

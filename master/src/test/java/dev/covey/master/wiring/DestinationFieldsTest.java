@@ -64,6 +64,7 @@ final class DestinationFieldsTest {
             Map.entry("domains directory", "{'name': 'a.example', 'directory': 'https://HOST/'}"),
             Map.entry("upgrade\\S* source", "{'source': 'https://HOST/'}"),
             Map.entry("inbound\\S* masquerade", INBOUND + "'masquerade': 'HOST:80'}"),
+            Map.entry("add-fallback masquerade", "{'masquerade': 'HOST:80'}"),
             Map.entry("hopMasquerades", INBOUND + "'hopMasquerades': ['a.example', 'HOST:80']}"),
             Map.entry("acmeDirectory", INBOUND + "'acmeDirectory': 'https://HOST/'}"),
             Map.entry("split-lists\\S* sources", "{'name': 'l', 'sources': ['https://HOST/']}"),

@@ -1,9 +1,10 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.cluster.StoredCertificate;
-import dev.covey.model.net.AdvertisedAddress;
 import dev.covey.model.net.HostPort;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Where and how a client reaches an inbound. A text field is empty if it does not apply to the inbound's protocol and
@@ -16,6 +17,7 @@ import java.util.List;
  * @param shortId 0-16 hexadecimal digits
  * @param pinnedCertificate in PEM; the client trusts it instead of certificate authorities
  */
+@Copyable
 public record InboundEndpoint(
         String host,
         int port,
@@ -24,14 +26,12 @@ public record InboundEndpoint(
         String httpHost,
         String publicKey,
         String shortId,
-        String pinnedCertificate) {
-
-    /** The TLS fingerprint that clients imitate. */
-    public static final String FINGERPRINT = "chrome";
-
+        String pinnedCertificate,
+        ConnectionOptions options)
+        implements InboundEndpointBuilder.With {
     /** Creates an endpoint for VLESS over TCP with Reality. */
     public InboundEndpoint(String host, int port, String serverName, String publicKey, String shortId) {
-        this(host, port, ProtocolStack.DEFAULT, serverName, "", publicKey, shortId, "");
+        this(host, port, ProtocolStack.DEFAULT, serverName, "", publicKey, shortId, "", ConnectionOptions.DEFAULT);
     }
 
     /** Returns the endpoints that users get: the advertised ones, or else the one at the worker's address. */
@@ -43,8 +43,7 @@ public record InboundEndpoint(
         // A certificate that the operator has signed is usually for a CDN, which cannot carry plain TCP.
         boolean relayed = inbound.settings().tls().selfSigned()
                 || inbound.settings().stack().transport() == ProtocolStack.Transport.TCP;
-        return inbound.settings().advertise().stream()
-                .map(text -> AdvertisedAddress.parse(text, inbound.port()))
+        return inbound.settings().advertised().stream()
                 .map(to -> of(
                         to,
                         inbound,
@@ -58,7 +57,7 @@ public record InboundEndpoint(
     }
 
     private static AdvertisedAddress own(String worker, InboundSpec inbound) {
-        return new AdvertisedAddress(new HostPort(worker, inbound.port()), "", "", false);
+        return new AdvertisedAddress(new HostPort(worker, inbound.port()), "", "", false, Map.of());
     }
 
     private static InboundEndpoint of(AdvertisedAddress to, InboundSpec inbound, boolean pinned) {
@@ -72,10 +71,7 @@ public record InboundEndpoint(
         return new InboundEndpoint(
                 to.at().host(),
                 to.at().port(),
-                to.tls()
-                        ? new ProtocolStack(
-                                stack.protocol(), stack.transport(), ProtocolStack.Security.TLS, stack.path(), "")
-                        : stack,
+                to.applyTo(stack),
                 name,
                 stack.transport() == ProtocolStack.Transport.TCP ? "" : httpHost,
                 inbound.publicKey(),
@@ -83,12 +79,18 @@ public record InboundEndpoint(
                 inbound.certificate()
                         .filter(_ -> pinned)
                         .map(StoredCertificate::chain)
-                        .orElse(""));
+                        .orElse(""),
+                to.applyTo(inbound.settings().connection()));
     }
 
     /** Returns the same inbound at another address of its node. */
     public InboundEndpoint at(String other) {
-        return new InboundEndpoint(other, port, stack, serverName, httpHost, publicKey, shortId, pinnedCertificate);
+        return withHost(other);
+    }
+
+    /** Returns the application protocols that a client offers in TLS. */
+    public List<String> alpn() {
+        return options.alpn().isEmpty() ? stack.transport().alpn() : options.alpn();
     }
 
     /** Returns what a client logs in with. Shadowsocks 2022 puts the server's key before the user's (SIP023). */

@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param id the inbound's for the entry; see {@link #id(String, int)}
  * @param number its place in the chain, from 1 for the entry
- * @param spec for a later hop, only its worker, port, site and keys
+ * @param spec for a later hop, only its worker, port, site, fingerprint and keys
  * @param previous the id of the worker that connects to it; empty for the entry
  */
 public record InboundListener(String id, int number, InboundSpec spec, Optional<String> previous) {
@@ -25,7 +25,9 @@ public record InboundListener(String id, int number, InboundSpec spec, Optional<
             InboundListener last = all.getLast();
             String site = spec.settings().hopMasquerade(last.number - 1);
             InboundSpec own = new InboundSpec(
-                    InboundSettings.of(hop.node(), "", hop.port(), site),
+                    InboundSettings.of(hop.node(), "", hop.port(), site)
+                            .withConnection(ConnectionOptions.DEFAULT.withFingerprint(
+                                    spec.settings().connection().fingerprint())),
                     hop.privateKey(),
                     hop.publicKey(),
                     List.of(hop.shortId()));

@@ -7,7 +7,6 @@ import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.claims.SharedPorts;
 import dev.covey.model.cluster.nodes.NodeSpec;
-import dev.covey.model.net.AdvertisedAddress;
 import dev.covey.model.net.HostPort;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +21,8 @@ import java.util.Set;
  * @param port The TCP port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share
  *     one.
  * @param advertise Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME,
- *     host=NAME and security=tls as in a URL.
+ *     host=NAME and security=tls as in a URL. Further parameters, such as displayName or fingerprint, override those
+ *     settings for one address.
  * @param enabled Whether its worker runs it.
  * @param split What apps send through it: all, all except the split list, or only that. By default its route decides.
  * @param splitList The split list for the modes except and only; empty for none.
@@ -44,6 +44,8 @@ public record InboundSettings(
         @FlattenedFields InboundTlsSettings tls,
         @FlattenedFields InboundChain chain,
         @FlattenedFields InboundBlocking blocking,
+        @FlattenedFields ConnectionOptions connection,
+        @FlattenedFields InboundListing listing,
         @Setting(byDefault = "[]", label = "HOST[:PORT]") List<String> advertise,
         @Setting(byDefault = "true") boolean enabled,
         @Setting(byDefault = "\"default\"") SplitMode split,
@@ -86,6 +88,8 @@ public record InboundSettings(
                 new InboundTlsSettings(List.of(), false, ""),
                 new InboundChain(List.of(), List.of(), 0),
                 new InboundBlocking(false, false, List.of(), List.of(), List.of()),
+                ConnectionOptions.DEFAULT,
+                InboundListing.DEFAULT,
                 List.of(),
                 true,
                 SplitMode.DEFAULT,
@@ -105,6 +109,10 @@ public record InboundSettings(
         List<String> advertised = advertise;
         FieldChecks.asOne(
                 () -> checkAdvertised(advertised, stack, acceptedNames(tls.serverNames(), site.masquerade())));
+        FieldChecks.asOne(() -> checkOptions(advertised, stack, connection, listing));
+        if (!chain.hops().isEmpty()) {
+            connection.checkFitsReality();
+        }
         boolean reality = stack.security() == ProtocolStack.Security.REALITY;
         boolean hasRealityKeys = keys.privateKey().isPresent()
                 || !keys.shortIds().orElse(List.of()).isEmpty();
@@ -163,6 +171,31 @@ public record InboundSettings(
                     "advertise",
                     "has an sni that is not among the server names, so Reality would refuse it.");
         }
+    }
+
+    private static void checkOptions(
+            List<String> addresses, ProtocolStack stack, ConnectionOptions options, InboundListing listing) {
+        if (addresses.isEmpty()) {
+            options.checkFits(stack);
+            FieldChecks.require(
+                    !options.usesQuic(), "alpn", "can be h3 alone only for the advertised address of a CDN.");
+        }
+        // Probes use the inbound's own fingerprint, even if every address overrides it.
+        if (stack.security() == ProtocolStack.Security.REALITY) {
+            options.checkFitsReality();
+        }
+        for (String text : addresses) {
+            AdvertisedAddress address = AdvertisedAddress.parse(text, 443);
+            address.applyTo(options).checkFits(address.applyTo(stack));
+            var _ = address.applyTo(listing);
+        }
+    }
+
+    /** Parses {@link #advertise}. */
+    public List<AdvertisedAddress> advertised() {
+        return advertise.stream()
+                .map(text -> AdvertisedAddress.parse(text, port))
+                .toList();
     }
 
     /** Returns the masquerade site of the hop at this index of {@link InboundChain#hops}. */

@@ -106,6 +106,11 @@ public record ProtocolStack(
         }
     }
 
+    /** Returns it as apps see it at a CDN that terminates TLS. */
+    public ProtocolStack behindTls() {
+        return new ProtocolStack(protocol, transport, Security.TLS, path, "");
+    }
+
     /** Whether it exists only for the sake of imported users. */
     public boolean legacy() {
         return protocol == Protocol.VMESS || (usesUdpPort() && keyBytes() == 0);

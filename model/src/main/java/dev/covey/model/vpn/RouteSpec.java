@@ -2,12 +2,13 @@ package dev.covey.model.vpn;
 
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.cluster.access.ResellerVisible;
 
 /**
  * A named pool of inbounds, shown as one entry in a VPN user's app.
  *
- * @param algorithm How users are spread over its inbounds.
+ * @param algorithm How users are spread over its inbounds. With all, apps list each as a location of its own.
  * @param split What apps send through it: all (the default), all except the split list, or only that.
  * @param splitList The split list for the modes except and only; empty for none.
  */
@@ -31,6 +32,9 @@ public record RouteSpec(
     /** How one inbound of the pool is chosen for a user. */
     public enum Algorithm {
         LEAST_LOADED,
-        ROUND_ROBIN
+        ROUND_ROBIN,
+        /** Users get every location. Only inbounds with the same display name and position share their users. */
+        @SinceLevel(2)
+        ALL
     }
 }

@@ -8,7 +8,10 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 
-/** Relays to a loopback port. Its first connection stays silent for longer than the core waits for a server name. */
+/**
+ * Relays to a loopback port. Its first connection stays silent for longer than Xray's own sniffer waits for a server
+ * name.
+ */
 final class LateHelloRelay implements AutoCloseable {
 
     private static final Duration DELAY = Duration.ofMillis(600);

@@ -88,6 +88,34 @@ final class ProtocolFixture implements AutoCloseable {
         add("trojan-shared", shared, "trojan tcp tls c.test");
         add("grpc-tls", shared, "vless grpc tls c.test");
         add("xhttp-tls", VpnApp.freePort(), "vless xhttp tls d.test");
+        add(
+                "fragments-reality",
+                shared,
+                "vless tcp reality e.test",
+                Map.of("fingerprint", "firefox", "fragment", "100-200,20-30"));
+        add(
+                "fragments-tls",
+                shared,
+                "trojan tcp tls f.test",
+                Map.of("fingerprint", "safari", "fragment", "20-40,0", "alpn", List.of("http/1.1")));
+        add("multiplexed", shared, "vless ws tls f.test", Map.of("multiplex", 8, "fingerprint", "edge"));
+        add(
+                "xhttp-extra",
+                shared,
+                "vless xhttp reality e.test",
+                Map.of(
+                        "xhttpMode",
+                        "packet-up",
+                        "xhttpPadding",
+                        "2000-3000",
+                        "multiplex",
+                        4,
+                        "xhttpExtra",
+                        List.of(
+                                "sessionPlacement=header",
+                                "xPaddingObfsMode=true",
+                                "xPaddingKey=pad",
+                                "uplinkHTTPMethod=PUT")));
         add("vmess-ws", VpnApp.freePort(), "vmess ws none -");
         add("ss-128", VpnApp.freePort(), "shadowsocks tcp none 2022-blake3-aes-128-gcm");
         add("ss-256", VpnApp.freePort(), "shadowsocks tcp none 2022-blake3-aes-256-gcm");
@@ -103,8 +131,12 @@ final class ProtocolFixture implements AutoCloseable {
                 tasks);
     }
 
-    /** The words are protocol, transport, security, and the server name or cipher. */
     private void add(String id, int port, String description) {
+        add(id, port, description, Map.of());
+    }
+
+    /** The words are protocol, transport, security, and the server name or cipher. */
+    private void add(String id, int port, String description, Map<String, Object> options) {
         List<String> words = List.of(description.split(" "));
         boolean reality = words.contains("reality");
         String path = words.contains("grpc") ? id : "/" + id;
@@ -125,6 +157,7 @@ final class ProtocolFixture implements AutoCloseable {
                         reality ? "localhost:" + sitePort : "",
                         "serverNames",
                         words.contains("none") ? List.of() : List.of(words.getLast())));
+        settings = ResourceSeeder.changed(settings, options);
         String serverKey =
                 Base64.getEncoder().encodeToString(new byte[settings.stack().keyBytes()]);
         InboundSpec spec = new InboundSpec(
@@ -133,6 +166,7 @@ final class ProtocolFixture implements AutoCloseable {
                 .setId(id)
                 .setPort(port)
                 .setStack(EndpointItems.item(settings.stack()))
+                .setOptions(EndpointItems.item(settings.connection()))
                 .addAllServerNames(settings.tls().serverNames())
                 .setMasqueradeHost("localhost")
                 .setMasqueradePort(sitePort)

@@ -91,7 +91,7 @@ final class ProtocolsTest {
             users.put(stack, user);
             entries.addAll(List.of(lab.admit(stack, user), lab.admit(stack, user + 1)));
         }
-        users.keySet().removeIf(stack -> format != SubscriptionFormat.XRAY && stack.startsWith("xhttp"));
+        users.keySet().removeIf(stack -> format == SubscriptionFormat.SING_BOX && stack.startsWith("xhttp"));
         users.keySet().removeIf(stack -> format == SubscriptionFormat.MIHOMO && stack.equals("grpc-tls"));
         try (VpnApp app = new VpnApp(format, entries, directory, text -> text)) {
             assertThat(app.ports).hasSize(2 * users.size());
@@ -149,7 +149,7 @@ final class ProtocolsTest {
         web.start();
         // Here the internet is on the loopback address, which profiles keep out of the VPN.
         UnaryOperator<String> local = text -> text.replace(
-                        "https://www.gstatic.com",
+                        "http://www.gstatic.com",
                         "http://127.0.0.1:" + web.getAddress().getPort())
                 .replace("127.0.0.0/8", "127.9.0.0/16");
         try (VpnApp app = new VpnApp(format, group, directory, local)) {

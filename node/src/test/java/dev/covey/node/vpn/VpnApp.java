@@ -88,7 +88,12 @@ final class VpnApp implements AutoCloseable {
         ObjectNode config = Json.object();
         for (JsonNode each : profile) {
             String name = each.path("remarks").asString();
-            config.withArray("outbounds").add(((ObjectNode) each.at("/outbounds/0")).put("tag", name));
+            ObjectNode outbound = ((ObjectNode) each.at("/outbounds/0")).put("tag", name);
+            config.withArray("outbounds").add(outbound);
+            if (outbound.at("/streamSettings/sockopt") instanceof ObjectNode socket) {
+                socket.put("dialerProxy", name + "/dialer");
+                config.withArray("outbounds").add(((ObjectNode) each.at("/outbounds/1")).put("tag", name + "/dialer"));
+            }
             config.withArray("inbounds")
                     .addObject()
                     .put("tag", name)

@@ -5,6 +5,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostPort;
 import dev.covey.model.vpn.ProtocolStack;
+import dev.covey.model.vpn.XhttpSetting;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.InboundItem;
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param certificate the chain in PEM; empty without TLS
  * @param placement where it listens, given the other inbounds on its port
  * @param importedUrls the server names on its port that belong to the imported subscription URLs that the node serves
+ * @param xhttp the listener's further settings for XHTTP
  */
 public record InboundConfig(
         String id,
@@ -42,7 +44,8 @@ public record InboundConfig(
         List<String> serverNames,
         String certificate,
         ListenerPlacement placement,
-        Optional<LinkRelayItem> importedUrls) {
+        Optional<LinkRelayItem> importedUrls,
+        List<XhttpSetting> xhttp) {
 
     private static final int FINGERPRINT_LENGTH = 16;
 
@@ -84,7 +87,8 @@ public record InboundConfig(
                 List.of(),
                 "",
                 ListenerPlacement.ALONE,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     public InboundConfig {
@@ -131,7 +135,8 @@ public record InboundConfig(
                 item.getServerNamesList(),
                 item.getCertificate(),
                 ListenerPlacement.ALONE,
-                Optional.of(item.getImportedUrls()).filter(_ -> item.hasImportedUrls()));
+                Optional.of(item.getImportedUrls()).filter(_ -> item.hasImportedUrls()),
+                EndpointItems.options(item.getOptions()).xhttpForServer());
     }
 
     /** The masquerade site of an inbound with Reality. */
@@ -165,7 +170,8 @@ public record InboundConfig(
                 serverNames,
                 certificate,
                 other,
-                importedUrls);
+                importedUrls,
+                xhttp);
     }
 
     /** Returns a short hash of all settings of the core's listener. */
@@ -176,6 +182,7 @@ public record InboundConfig(
                 : List.of();
         List<Object> all = new ArrayList<>(List.of(stack, port, sniffing, placement, handshake));
         // Settings that 0.1.0 lacks count only where they are used, so that an upgrade replaces no other listener.
+        all.addAll(xhttp);
         if (relaysImportedUrls()) {
             all.add("xver");
         }

@@ -1,6 +1,8 @@
 package dev.covey.agent.vpn.egress;
 
 import dev.covey.model.FieldChecks;
+import dev.covey.model.vpn.ConnectionOptions;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.wire.v1.ChainItem;
 import dev.covey.wire.v1.NextHopItem;
 import java.util.Optional;
@@ -18,6 +20,7 @@ public record ChainPosition(String credential, Optional<NextHopItem> next) {
         next.ifPresent(hop -> {
             FieldChecks.host("hop", hop.getHost());
             FieldChecks.port("hopPort", hop.getPort());
+            options(hop).checkFits(ProtocolStack.DEFAULT);
             FieldChecks.require(
                     hop.getPublicKey().matches("[A-Za-z0-9_-]{43}")
                             && hop.getShortId().matches("([0-9a-f]{2}){1,8}")
@@ -29,6 +32,13 @@ public record ChainPosition(String credential, Optional<NextHopItem> next) {
 
     static ChainPosition of(ChainItem item) {
         return new ChainPosition(item.getCredential(), item.hasNext() ? Optional.of(item.getNext()) : Optional.empty());
+    }
+
+    /** Returns the options of the connections to a hop. */
+    public static ConnectionOptions options(NextHopItem hop) {
+        return hop.getFingerprint().isEmpty()
+                ? ConnectionOptions.DEFAULT
+                : ConnectionOptions.DEFAULT.withFingerprint(hop.getFingerprint());
     }
 
     /** Returns whether users connect here, instead of another hop. */

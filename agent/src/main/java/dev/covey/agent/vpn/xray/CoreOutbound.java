@@ -1,5 +1,6 @@
 package dev.covey.agent.vpn.xray;
 
+import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.TrafficClasses;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundEndpoint;
@@ -61,7 +62,8 @@ record CoreOutbound(String protocol, Object settings, Object stream) {
     /** To the next worker of a chain. Without its suffix, the flow would refuse QUIC. */
     static CoreOutbound toHop(NextHopItem hop, int idleSeconds) {
         InboundEndpoint to = new InboundEndpoint(
-                hop.getHost(), hop.getPort(), hop.getServerName(), hop.getPublicKey(), hop.getShortId());
+                        hop.getHost(), hop.getPort(), hop.getServerName(), hop.getPublicKey(), hop.getShortId())
+                .withOptions(ChainPosition.options(hop));
         ObjectNode outbound =
                 XrayOutbound.of(to, new VpnAccount(hop.getCredential(), VpnAccount.VISION + "-udp443", ""));
         outbound.withObject("/settings/vnext/0/users/0").put("level", idleSeconds);

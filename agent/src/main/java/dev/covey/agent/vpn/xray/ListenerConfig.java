@@ -71,6 +71,9 @@ final class ListenerConfig {
                 "sockopt",
                 Json.tree(Map.of(
                         "acceptProxyProtocol", !place.address().isEmpty(), "trustedXForwardedFor", NEVER_TRUSTED)));
+        if (stack.transport() == ProtocolStack.Transport.XHTTP) {
+            stream.withObjectProperty("xhttpSettings").setAll(XrayOutbound.xhttp(inbound.xhttp()));
+        }
         switch (security) {
             case REALITY -> stream.set("realitySettings", Json.tree(reality(inbound, target)));
             case TLS -> stream.set("tlsSettings", Json.tree(tls(inbound, stack)));

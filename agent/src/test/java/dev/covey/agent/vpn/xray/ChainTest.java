@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.ProtocolStack.Protocol;
@@ -107,7 +108,15 @@ final class ChainTest extends XrayFixture {
                 .build());
         driver.open(entry, Map.of(user, ONE));
         InboundEndpoint to = new InboundEndpoint(
-                "127.0.0.1", entry.port(), stack, "localhost", "", reality ? keys.publicKey() : SERVER_KEY, "ab12", "");
+                "127.0.0.1",
+                entry.port(),
+                stack,
+                "localhost",
+                "",
+                reality ? keys.publicKey() : SERVER_KEY,
+                "ab12",
+                "",
+                ConnectionOptions.DEFAULT);
         try (VpnClient client = VpnClient.withOutbound(xray, directory, XrayOutbound.of(to, stack.account(ONE)));
                 UdpSession udp = new UdpSession(client, new InetSocketAddress(server, 0))) {
             assertThat(udp.passes(new byte[100])).as(stack.title()).isTrue();

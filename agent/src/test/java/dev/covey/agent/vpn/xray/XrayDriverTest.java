@@ -8,6 +8,7 @@ import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.ProtocolStack.Protocol;
@@ -169,7 +170,8 @@ final class XrayDriverTest extends XrayFixture {
         driver.ensureRunning();
         driver.open(inbound, Map.of(1L, ONE));
         var outbound = XrayOutbound.of(
-                new InboundEndpoint("127.0.0.1", inbound.port(), stack, "localhost", "", "", "", ""),
+                new InboundEndpoint(
+                        "127.0.0.1", inbound.port(), stack, "localhost", "", "", "", "", ConnectionOptions.DEFAULT),
                 stack.account(ONE));
         outbound.putObject("mux").put("enabled", true);
 

@@ -53,6 +53,11 @@ final class PanelIndex {
                 .filter(user -> user.spec().imported().isPresent());
     }
 
+    /** Returns the key of the row that exists if a route has secrets of the panel. */
+    static String routeRow(String panel, String route) {
+        return prefix(panel) + "r/" + route;
+    }
+
     static String text(StoreRow row) {
         return new String(row.value(), StandardCharsets.UTF_8);
     }

@@ -244,7 +244,7 @@ final class UserImport {
 
     /** Each panel has its own index, so equal secrets of two panels on one route would go unnoticed. */
     private void claimRoute(String route) {
-        UnaryOperator<String> row = owner -> PanelIndex.prefix(owner) + "r/" + route;
+        UnaryOperator<String> row = owner -> PanelIndex.routeRow(owner, route);
         if (resources.view().get(row.apply(panel.id())).isPresent()) {
             return;
         }

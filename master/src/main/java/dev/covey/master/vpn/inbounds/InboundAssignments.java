@@ -13,6 +13,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.claims.SharedPorts;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.InboundHop;
 import dev.covey.model.vpn.InboundListener;
@@ -131,6 +132,10 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                 .setServerName(endpoint.serverName())
                 .setPublicKey(endpoint.publicKey())
                 .setShortId(endpoint.shortId())
+                .setFingerprint(
+                        endpoint.options().equals(ConnectionOptions.DEFAULT)
+                                ? ""
+                                : endpoint.options().fingerprint())
                 .setCredential(credential(inbound, hop));
     }
 
@@ -174,6 +179,9 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
         item.setProtocol("vlessReality").addAllServerNames(spec.settings().tls().serverNames());
         if (!stack.equals(ProtocolStack.DEFAULT)) {
             item.setProtocol("stack").setStack(EndpointItems.item(stack));
+        }
+        if (!spec.settings().connection().equals(ConnectionOptions.DEFAULT)) {
+            item.setOptions(EndpointItems.item(spec.settings().connection()));
         }
         switch (stack.security()) {
             case REALITY ->

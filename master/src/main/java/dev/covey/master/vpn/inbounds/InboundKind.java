@@ -8,6 +8,7 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -102,34 +103,41 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                 .note("create", HOP_PORTS, "hops")
                 .note("update", HOP_PORTS, "hops")
                 .labelSwitch("probes", "Have workers probe it (the default), or offer it unchecked.")
-                .columns(
-                        "Manages inbounds (VPN entry points on workers).",
-                        Column.of("Node", "nodeName"),
-                        Column.of("Hops", "hopNames"),
-                        Column.of("Port", "port"),
-                        Column.of("Route", "routeName"),
-                        Column.of("Protocol", "stack"),
-                        Column.of("Masquerade", "masquerade"),
-                        Column.of("State", "status.state"),
-                        Column.of("Online", "online"),
-                        Column.of("Why", "status.why"),
-                        Column.text("Traffic", "{bytesPerSecond:traffic}/s").detail(),
-                        Column.text("BitTorrent", "{blockTorrents:blocked/allowed}")
-                                .detail(),
-                        Column.of("Allowed networks", "allowedNetworks").detail(),
-                        Column.of("Ports of hops", "hopPorts").detail(),
-                        Column.text("Split", "{split}[ {splitListName}]").detail(),
-                        Column.text("Port 25", "{allowSmtp:allowed/blocked}").detail(),
-                        Column.of("Idle time-out", "idleTimeoutSeconds", ValueFormat.SECONDS)
-                                .detail(),
-                        Column.of("Connection log", "connectionLogSeconds", ValueFormat.SECONDS)
-                                .detail(),
-                        Column.of("Own site", "ownSite").detail(),
-                        Column.of("Local port", "localPort").detail(),
-                        Column.of("Certificate expires", "certificateExpiresAt", ValueFormat.DATE)
-                                .detail(),
-                        Column.of("Probes", "labels.probes").detail(),
-                        Column.of("Public key", "publicKey").detail());
+                .columns("Manages inbounds (VPN entry points on workers).", columns());
+    }
+
+    private static Column[] columns() {
+        return new Column[] {
+            Column.of("Node", "nodeName"),
+            Column.of("Hops", "hopNames"),
+            Column.of("Port", "port"),
+            Column.of("Route", "routeName"),
+            Column.of("Protocol", "stack"),
+            Column.of("Masquerade", "masquerade"),
+            Column.of("State", "status.state"),
+            Column.of("Online", "online"),
+            Column.of("Why", "status.why"),
+            Column.text("Traffic", "{bytesPerSecond:traffic}/s").detail(),
+            Column.text("BitTorrent", "{blockTorrents:blocked/allowed}").detail(),
+            Column.of("Allowed networks", "allowedNetworks").detail(),
+            Column.of("Ports of hops", "hopPorts").detail(),
+            Column.text("Split", "{split}[ {splitListName}]").detail(),
+            Column.text("Port 25", "{allowSmtp:allowed/blocked}").detail(),
+            Column.of("Idle time-out", "idleTimeoutSeconds", ValueFormat.SECONDS)
+                    .detail(),
+            Column.of("Connection log", "connectionLogSeconds", ValueFormat.SECONDS)
+                    .detail(),
+            Column.of("Display name", "displayName").detail(),
+            Column.of("Listed", "listed").detail(),
+            Column.of("Advertised", "advertise").detail(),
+            Column.of("TLS fingerprint", "fingerprint").detail(),
+            Column.of("Own site", "ownSite").detail(),
+            Column.of("Local port", "localPort").detail(),
+            Column.of("Certificate expires", "certificateExpiresAt", ValueFormat.DATE)
+                    .detail(),
+            Column.of("Probes", "labels.probes").detail(),
+            Column.of("Public key", "publicKey").detail()
+        };
     }
 
     private InboundSpec create(InboundSettings settings, ResourceChange change) {
@@ -174,6 +182,10 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
             old.ifPresent(inbound -> PortSharingCheck.mayLeave(inbound, resources));
         }
         PortSharingCheck.check(settings, change);
+        if (settings.advertised().stream()
+                .anyMatch(address -> !address.overrides().isEmpty())) {
+            FeatureLevel.of(resources.view()).require(2, "Overriding a setting for one advertised address");
+        }
         if (old.isEmpty()) {
             requireWorker(resources.require(CoreKinds.NODE, settings.node()));
         }
@@ -194,15 +206,16 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         // Only its worker can reach a site on that worker.
         boolean local = given.ownSite().orElse(false) || given.localPort().orElse(0) != 0;
         if (!write.flags().contains(FORCE)) {
-            masquerade.filter(_ -> !local).ifPresent(site -> checkSite("masquerade", site));
+            masquerade.filter(_ -> !local).ifPresent(site -> checkSite(probe, "masquerade", site));
             given.hopMasquerades().orElse(List.of()).stream()
                     .limit(InboundHop.MAX)
                     .distinct()
-                    .forEach(site -> checkSite("hopMasquerades", site));
+                    .forEach(site -> checkSite(probe, "hopMasquerades", site));
         }
     }
 
-    private void checkSite(String field, String site) {
+    /** Throws a conflict that says why a site cannot be a masquerade. Blocks. */
+    public static void checkSite(SiteProbe probe, String field, String site) {
         SiteProbe.Finding finding = probe.probe(HostPort.parse(field, site, 443));
         switch (finding) {
             case GOOD -> {}

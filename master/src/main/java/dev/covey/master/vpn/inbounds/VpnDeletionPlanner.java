@@ -3,6 +3,7 @@ package dev.covey.master.vpn.inbounds;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.vpn.imported.CachedEntries;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
 import dev.covey.model.vpn.InboundSpec;
@@ -63,6 +64,8 @@ public record VpnDeletionPlanner(Resources resources, ClusterMetrics metrics) {
                 .flatMap(i -> metrics.inbound(i.id()).stream())
                 .mapToInt(NodeMetrics.InboundMetrics::online)
                 .sum();
-        return online > 0 ? Stream.of(online + " connected users are disconnected.") : Stream.empty();
+        return Stream.concat(
+                online > 0 ? Stream.of(online + " connected users are disconnected.") : Stream.empty(),
+                going.stream().flatMap(inbound -> CachedEntries.ofDeletion(inbound, resources)));
     }
 }

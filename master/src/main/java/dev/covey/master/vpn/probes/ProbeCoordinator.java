@@ -212,7 +212,7 @@ public final class ProbeCoordinator implements DispatchFeature {
                 .setPublicKey(endpoint.publicKey())
                 .setShortId(endpoint.shortId())
                 .setCredential(item.getProbeCredential());
-        if (item.hasStack() || item.getServerNamesCount() > 0) {
+        if (item.hasStack() || item.hasOptions() || item.getServerNamesCount() > 0) {
             target.setEndpoint(EndpointItems.item(endpoint));
         }
         return Optional.of(target.build());

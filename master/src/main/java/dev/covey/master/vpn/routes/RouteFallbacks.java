@@ -6,8 +6,12 @@ import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.vpn.inbounds.InboundKind;
 import dev.covey.master.vpn.inbounds.PortSharingCheck;
 import dev.covey.master.vpn.inbounds.ProtocolDefaults;
+import dev.covey.master.vpn.inbounds.SiteProbe;
+import dev.covey.model.Destination;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.KindDescription;
@@ -16,6 +20,8 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.AdvertisedAddress;
+import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
@@ -33,13 +39,13 @@ import tools.jackson.databind.node.ObjectNode;
  * Gives each inbound of a route a fallback: a second inbound with another protocol and transport. It creates one
  * inbound in each transaction, by the rules of {@code inbounds}, so a repeated request adds only what is missing.
  */
-public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) {
+public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds, SiteProbe probe) {
 
     private static final KindDescription.Verb VERB = new KindDescription.Verb(
             "add-fallback",
             "Adds a second protocol and transport to each inbound of a route.",
             "has a fallback",
-            "'covey inbound list' shows its ports.",
+            "Open its ports in the providers' firewalls; 'covey inbound list' shows them.",
             false);
 
     /**
@@ -51,7 +57,9 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
      * @param serverName The DNS name for TLS, in which {node} stands for a worker's name. Defaults to that of the
      *     inbound or its worker.
      * @param selfSigned Signs certificates instead of ordering them by ACME.
-     * @param port Its port. The default is the inbound's if they can share it, otherwise a free one.
+     * @param port Its port. By default, Reality takes a free one. An advertised address, an own site and TLS keep the
+     *     inbound's port if they can share it.
+     * @param masquerade The site that it looks like with Reality. The default is the inbound's.
      */
     public record AddFallbackRequest(
             @RequestOption(label = "WORD") Optional<ProtocolStack.Protocol> protocol,
@@ -59,12 +67,17 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
             @RequestOption(label = "WORD") Optional<ProtocolStack.Security> security,
             @RequestOption(label = "HOST") Optional<String> serverName,
             @RequestOption Optional<Boolean> selfSigned,
-            @RequestOption Optional<Integer> port) {}
+            @RequestOption Optional<Integer> port,
+
+            @RequestOption(label = "HOST[:PORT]") @Destination
+            Optional<String> masquerade) {}
 
     /** Adds the action to the declaration of routes. */
     public ResourceKind<RouteSpec, RouteStatus> addTo(ResourceKind<RouteSpec, RouteStatus> routes) {
-        return routes.action(
-                VERB, AddFallbackRequest.class, request -> (route, change) -> plan(request, route, change));
+        return routes.action(VERB, AddFallbackRequest.class, request -> {
+            request.masquerade().ifPresent(site -> InboundKind.checkSite(probe, "masquerade", site));
+            return (route, change) -> plan(request, route, change);
+        });
     }
 
     private CommandPlan plan(
@@ -107,8 +120,8 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
     }
 
     /**
-     * Copies everything but the protocol and transport, so that the fallback's traffic exits at the same place under
-     * the same rules.
+     * Copies everything but what a censor sees, so that the fallback's traffic exits at the same place under the same
+     * rules.
      */
     private static InboundSettings settings(
             AddFallbackRequest request, Resource<InboundSpec, InboundStatus> original, Resources resources) {
@@ -116,9 +129,12 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
         ProtocolStack stack = stack(request, original);
         ObjectNode fields = Json.tree(first);
         fields.setAll(Json.tree(stack).put("fallback", true).put("hopPort", 0));
-        if (stack.security() != first.stack().security()) {
+        fields.setAll(Json.tree(options(first, resources)));
+        first.advertise().stream().map(AdvertisedAddress::withoutOptions).forEach(fields.putArray("advertise")::add);
+        if (stack.security() != first.stack().security() || request.masquerade().isPresent()) {
             FieldChecks.require(
-                    stack.security() != ProtocolStack.Security.REALITY,
+                    stack.security() != ProtocolStack.Security.REALITY
+                            || request.masquerade().isPresent(),
                     "security",
                     "cannot be reality, because inbound '%s' has no masquerade site.".formatted(original.name()));
             fields.remove(List.of(
@@ -134,6 +150,7 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
                 fields.putArray("hopMasquerades").add(first.site().masquerade());
             }
         }
+        request.masquerade().ifPresent(site -> fields.put("masquerade", site));
         request.selfSigned().ifPresent(on -> fields.put("selfSigned", on));
         request.port().ifPresent(port -> fields.put("port", port));
         if (stack.security() == ProtocolStack.Security.TLS
@@ -151,6 +168,25 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
         return Json.read(fields, InboundSettings.class);
     }
 
+    /** A censor who blocks the inbound's TLS fingerprint must not hit the fallback too. */
+    private static ConnectionOptions options(InboundSettings first, Resources resources) {
+        return FeatureLevel.of(resources.view()).number() < 2
+                ? ConnectionOptions.DEFAULT
+                : ConnectionOptions.DEFAULT.withFingerprint(
+                        first.connection().fingerprint().equals("firefox") ? "safari" : "firefox");
+    }
+
+    /** Censors also block single ports. A relay, an own site and a shared certificate depend on the port, though. */
+    private static boolean takesOwnPort(InboundSettings wanted, Resources resources) {
+        return (wanted.stack().security() == ProtocolStack.Security.REALITY
+                        && !wanted.site().ownSite()
+                        && wanted.advertise().isEmpty())
+                || PortSharingCheck.neighbors(wanted, "", resources).stream()
+                        .anyMatch(other -> PortSharingCheck.obstacle(
+                                        wanted, other.spec().settings())
+                                .isPresent());
+    }
+
     private static ProtocolStack stack(AddFallbackRequest request, Resource<InboundSpec, InboundStatus> original) {
         ProtocolStack.Protocol protocol = request.protocol().orElse(ProtocolStack.Protocol.VLESS);
         ProtocolStack.Transport transport = request.transport()
@@ -158,7 +194,9 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
                         protocol == ProtocolStack.Protocol.VLESS
                                 ? ProtocolStack.Transport.GRPC
                                 : ProtocolStack.Transport.TCP);
-        boolean hasSite = !original.spec().settings().site().masquerade().isEmpty()
+        boolean hasSite = !request.masquerade()
+                        .orElse(original.spec().settings().site().masquerade())
+                        .isEmpty()
                 && request.serverName().isEmpty();
         return new ProtocolStack(
                 protocol,
@@ -184,11 +222,7 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds) 
                 .put("name", stem + " (" + (taken ? wanted.stack().title() : word) + ")");
         Optional.ofNullable(original.meta().labels().get("probes"))
                 .ifPresent(off -> body.putObject("labels").put("probes", off));
-        if (request.port().isEmpty()
-                && PortSharingCheck.neighbors(wanted, "", resources).stream()
-                        .anyMatch(other -> PortSharingCheck.obstacle(
-                                        wanted, other.spec().settings())
-                                .isPresent())) {
+        if (request.port().isEmpty() && takesOwnPort(wanted, resources)) {
             body.remove("port");
         }
         if (!wanted.advertise().isEmpty()

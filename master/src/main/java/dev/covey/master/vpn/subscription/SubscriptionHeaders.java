@@ -70,7 +70,11 @@ final class SubscriptionHeaders {
             headers.put("Support-Url", inHeader(profile.supportUrl()));
         }
         addPrivacy(headers);
-        return new SubscriptionResponse(200, headers, format.write(profile.entries(), profile.split()));
+        return new SubscriptionResponse(
+                200,
+                headers,
+                format.write(
+                        profile.entries(), profile.split(), request.userAgent().orElse("")));
     }
 
     /** Returns the request's query for another URL of the same subscription. */

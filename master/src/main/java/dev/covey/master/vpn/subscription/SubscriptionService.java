@@ -17,6 +17,7 @@ import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.master.vpn.subscription.page.SubscriptionPage;
 import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
+import dev.covey.master.vpn.subscription.profile.NameVariables;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileUrls;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,8 +121,11 @@ public final class SubscriptionService {
         RoutingSnapshot snapshot = cache.at(views.get());
         String row = user.key().specRow();
         String token = unsealer.open(row, user.spec().subscription());
-        List<UserLinks.Link> links = lines(snapshot, user).stream()
-                .map(line -> new UserLinks.Link(line.route(), line.server().name(), ShareLinks.link(line.server())))
+        List<UserLinks.Link> links = lines(snapshot, user, account(views.get(), user, snapshot)).stream()
+                .map(line -> new UserLinks.Link(
+                        snapshot.topology().split().policyOf(line.inbound()).route(),
+                        line.server().name(),
+                        ShareLinks.link(line.server())))
                 .toList();
         return new UserLinks(url(snapshot.topology().origins().primary(), token), links);
     }
@@ -149,7 +154,7 @@ public final class SubscriptionService {
             case RequestedFormat.File(SubscriptionFormat format) ->
                 SubscriptionHeaders.forDevice(
                         request.route().map(profile::onlyRoute).orElse(profile),
-                        request.format().isEmpty() && profile.split().usesLists()
+                        request.format().isEmpty() && profile.needsFullConfiguration()
                                 ? RequestedFormat.withRules(format, request.userAgent())
                                 : format,
                         request);
@@ -158,11 +163,9 @@ public final class SubscriptionService {
 
     private SubscriptionProfile profile(StoreView view, Resource<UserSpec, UserStatus> user, String token) {
         RoutingSnapshot snapshot = cache.at(view);
-        UsageCounter counter = UsageCounter.of(view, user.spec().number());
-        AccountSummary account = AccountSummary.of(
-                user.spec(), counter, time.instant(), snapshot.topology().timeZone());
+        AccountSummary account = account(view, user, snapshot);
         Optional<Notice> notice = SubscriptionNotices.of(account);
-        List<Line> lines = notice.isPresent() ? List.of() : lines(snapshot, user);
+        List<Line> lines = notice.isPresent() ? List.of() : lines(snapshot, user, account);
         List<ProfileEntry> entries = lines.isEmpty()
                 ? List.of(notice.orElse(SubscriptionNotices.NOWHERE))
                 : lines.stream().<ProfileEntry>map(Line::server).toList();
@@ -207,16 +210,26 @@ public final class SubscriptionService {
         return origin + "/" + token;
     }
 
-    private record Line(String route, String inbound, ProfileEntry.Server server) {}
+    private AccountSummary account(StoreView view, Resource<UserSpec, UserStatus> user, RoutingSnapshot snapshot) {
+        return AccountSummary.of(
+                user.spec(),
+                UsageCounter.of(view, user.spec().number()),
+                time.instant(),
+                snapshot.topology().timeZone());
+    }
+
+    private record Line(String inbound, ProfileEntry.Server server) {}
 
     /**
      * Returns the server entries of the allowed routes. For each protocol and transport of a route, one live inbound is
      * chosen, and each of its addresses gets an entry.
      */
-    private List<Line> lines(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user) {
+    private List<Line> lines(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user, AccountSummary account) {
         UserSpec spec = user.spec();
         String secret = unsealer.open(user.key().specRow(), spec.credential());
-        UniqueEntryNames names = new UniqueEntryNames();
+        var taken = new UniqueEntryNames();
+        var variables = new NameVariables(user.name(), account, time.instant());
+        UnaryOperator<String> names = template -> taken.unique(variables.fill(template));
         List<Line> lines = new ArrayList<>();
         for (RoutePool pool : snapshot.topology().pools()) {
             if (spec.settings().routes().isEmpty() || spec.settings().routes().contains(pool.route())) {
@@ -227,10 +240,10 @@ public final class SubscriptionService {
                                 .mapToInt(stack -> stack.targets().size())
                                 .sum()
                         > 1;
-                String group = several ? names.unique(pool.name() + " (auto)") : "";
+                String group = several ? names.apply(pool.name() + " (auto)") : "";
                 stacks.stream()
                         .flatMap(chosen -> servers(chosen, names, secret, group).stream()
-                                .map(server -> new Line(pool.name(), chosen.inbound(), server)))
+                                .map(server -> new Line(chosen.inbound(), server)))
                         .forEach(lines::add);
             }
         }
@@ -238,18 +251,19 @@ public final class SubscriptionService {
     }
 
     private static List<ProfileEntry.Server> servers(
-            InboundCandidate chosen, UniqueEntryNames names, String secret, String group) {
+            InboundCandidate chosen, UnaryOperator<String> names, String secret, String group) {
         String credential =
                 UserCredentials.forInbound(UserCredentials.nodeKey(secret, chosen.node()), chosen.inbound());
         List<ProfileEntry.Server> servers = new ArrayList<>();
-        VpnAccount account = chosen.targets().getFirst().stack().account(credential);
+        InboundCandidate.Target first = chosen.targets().getFirst();
+        VpnAccount account = first.endpoint().stack().account(credential);
         chosen.targets()
-                .forEach(target ->
-                        servers.add(new ProfileEntry.Server(names.unique(chosen.name()), target, account, group)));
+                .forEach(target -> servers.add(new ProfileEntry.Server(
+                        names.apply(chosen.nameOf(target)), target.endpoint(), account, group)));
         chosen.ipv6()
                 .ifPresent(host -> servers.add(new ProfileEntry.Server(
-                        names.unique(chosen.name() + " (IPv6)"),
-                        chosen.targets().getFirst().at(host),
+                        names.apply(chosen.nameOf(first) + " (IPv6)"),
+                        first.endpoint().at(host),
                         account,
                         group)));
         return servers;

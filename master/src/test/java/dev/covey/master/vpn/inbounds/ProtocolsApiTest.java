@@ -82,6 +82,32 @@ final class ProtocolsApiTest {
     }
 
     @Test
+    void optionsThatWouldBreakAnAppAreRefused() {
+        assertThat("""
+                fingerprint  'fingerprint': 'netscape'
+                fingerprint  'fingerprint': 'android'
+                fingerprint  'advertise': ['a.org?fingerprint=360']
+                alpn         'alpn': ['h2']
+                multiplex    'multiplex': 8
+                fragment     'fragment': '0-10,5'
+                fragment     'fragment': '1,100'
+                xhttpMode    'xhttpMode': 'packet-up'
+                xhttpMode    'transport': 'xhttp', 'xhttpExtra': ['uplinkHTTPMethod=GET']
+                xhttpPadding 'transport': 'xhttp', 'xhttpPadding': '900-100'
+                xhttpExtra   'transport': 'xhttp', 'xhttpExtra': ['headers.Host=a.org']
+                xhttpExtra   'transport': 'xhttp', 'xhttpExtra': ['seqPlacement=moon']
+                xhttpExtra   'transport': 'xhttp', 'xhttpExtra': ['xmux.maxConnections=2'], 'multiplex': 4
+                displayName  'displayName': '{PASSWORD}'
+                advertise    'advertise': ['a.org?displayName=100%']
+                """.lines().map(line -> line.split(" +", 2)))
+                .allSatisfy(row -> assertThat(create("bad", row[1] + ", " + SITE)
+                                .json()
+                                .path("field")
+                                .asString(""))
+                        .isEqualTo(row[0]));
+    }
+
+    @Test
     void inboundsOnOnePortShareTheirKeysAndNeverShowThem() {
         RealityKeys keys = RealityKeys.generate(IdGenerator.secure()::secret);
         String given = "'privateKey': '%s', 'shortIds': ['', 'ab']".formatted(keys.privateKey());
@@ -118,7 +144,11 @@ final class ProtocolsApiTest {
             assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         }
         assertThat(new Resources(fixture.store.view()).list(VpnKinds.INBOUND)).hasSize(8);
-        assertThat(spec("a (grpc)").port()).isEqualTo(443);
+        assertThat(spec("a (grpc)").port()).isNotEqualTo(443);
+        assertThat(spec("a (grpc)").settings().connection().fingerprint()).isEqualTo("firefox");
+        assertThat(spec("a (ws)").port()).isEqualTo(443);
+        post("routes/eu:add-fallback", "'transport': 'xhttp', 'masquerade': 'other.example.org'");
+        assertThat(spec("a (xhttp)").settings().acceptedNames()).containsExactly("other.example.org");
         assertThat(spec("a (shadowsocks)").port()).isNotEqualTo(443);
         assertThat(spec("a (shadowsocks)").hops()).hasSize(1);
         assertThat(spec("b (ws)").settings().tls().serverNames()).containsExactly("exit.example.org");

@@ -4,12 +4,18 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.AdvertisedAddress;
 import dev.covey.model.vpn.InboundEndpoint;
+import dev.covey.model.vpn.InboundListing;
 import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * An inbound that a subscription may offer for its route.
@@ -27,16 +33,30 @@ public record InboundCandidate(
         String inbound,
         String node,
         String name,
-        List<InboundEndpoint> targets,
+        List<Target> targets,
         int coefficientMilli,
         boolean live,
         Optional<String> ipv6,
         String fallback) {
 
+    /** One address of the inbound, and how apps list it. */
+    public record Target(InboundEndpoint endpoint, InboundListing listing) {}
+
+    /** What a user sees as one server. */
+    record Location(String name, int position) {}
+
     /** Creates a candidate that has one address. */
     public InboundCandidate(
             String inbound, String node, String name, InboundEndpoint target, int coefficientMilli, boolean live) {
-        this(inbound, node, name, List.of(target), coefficientMilli, live, Optional.empty(), "");
+        this(
+                inbound,
+                node,
+                name,
+                List.of(new Target(target, InboundListing.DEFAULT)),
+                coefficientMilli,
+                live,
+                Optional.empty(),
+                "");
     }
 
     static InboundCandidate of(Resource<InboundSpec, InboundStatus> inbound, Resource<NodeSpec, NodeStatus> node) {
@@ -45,11 +65,41 @@ public record InboundCandidate(
                 inbound.id(),
                 node.id(),
                 inbound.name(),
-                InboundEndpoint.offered(node.spec().publicAddress(), inbound.spec()),
+                targets(node.spec().publicAddress(), inbound.spec()),
                 node.spec().coefficientMilli(),
                 serves(inbound) && acceptsTraffic(node),
                 ipv6(node.spec()).filter(_ -> settings.advertise().isEmpty()),
                 settings.fallback() ? settings.stack().title() : "");
+    }
+
+    private static List<Target> targets(String worker, InboundSpec inbound) {
+        List<InboundEndpoint> endpoints = InboundEndpoint.offered(worker, inbound);
+        List<AdvertisedAddress> addresses = inbound.settings().advertised();
+        InboundListing listing = inbound.settings().listing();
+        return IntStream.range(0, endpoints.size())
+                .mapToObj(i -> new Target(
+                        endpoints.get(i),
+                        addresses.isEmpty() ? listing : addresses.get(i).applyTo(listing)))
+                .toList();
+    }
+
+    /** Returns a copy for each location among its addresses. */
+    Map<Location, InboundCandidate> byLocation() {
+        return targets.stream()
+                .collect(Collectors.groupingBy(
+                        target -> new Location(nameOf(target), target.listing().position()),
+                        LinkedHashMap::new,
+                        Collectors.collectingAndThen(
+                                Collectors.toList(),
+                                some -> new InboundCandidate(
+                                        inbound, node, name, some, coefficientMilli, live, ipv6, fallback))));
+    }
+
+    /** Returns what apps call one of its addresses, with the placeholders still in it. */
+    public String nameOf(Target target) {
+        return target.listing().displayName().isEmpty()
+                ? name
+                : target.listing().displayName();
     }
 
     /** A name has its own records, and another public address may be meant to hide the node's. */

@@ -21,7 +21,7 @@ public final class InboundSelector {
             return pool.live().stream().findFirst();
         }
         return switch (pool.algorithm()) {
-            case LEAST_LOADED -> leastLoaded(pool.live(), number, busy);
+            case LEAST_LOADED, ALL -> leastLoaded(pool.live(), number, busy);
             case ROUND_ROBIN -> Optional.of(roundRobin(pool, number));
         };
     }

@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param title shown above the server entries
  * @param supportUrl empty for none
  * @param origins where the cluster answers users
- * @param pools all routes, ordered by name
+ * @param pools those of all routes, ordered by position and then by name
  */
 public record VpnTopology(
         String title,
@@ -51,14 +51,16 @@ public record VpnTopology(
         Map<String, List<InboundCandidate>> byRoute = new HashMap<>();
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(VpnKinds.INBOUND)) {
             Resource<NodeSpec, NodeStatus> node = nodes.get(inbound.spec().node());
-            if (node != null) {
+            if (node != null && inbound.spec().settings().listing().listed()) {
                 byRoute.computeIfAbsent(inbound.spec().route(), _ -> new ArrayList<>())
                         .add(InboundCandidate.of(inbound, node));
             }
         }
         List<RoutePool> pools = resources.list(VpnKinds.ROUTE).stream()
-                .map(r -> RoutePool.of(r.id(), r.name(), r.spec().algorithm(), byRoute.getOrDefault(r.id(), List.of())))
-                .sorted(Comparator.comparing(RoutePool::name).thenComparing(RoutePool::route))
+                .flatMap(route -> RoutePool.allOf(route, byRoute.getOrDefault(route.id(), List.of())))
+                .sorted(Comparator.comparingInt(RoutePool::position)
+                        .thenComparing(RoutePool::name)
+                        .thenComparing(RoutePool::route))
                 .toList();
         Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster = resources.ownCluster();
         return new VpnTopology(

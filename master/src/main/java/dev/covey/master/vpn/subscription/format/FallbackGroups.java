@@ -14,10 +14,11 @@ import java.util.function.Predicate;
 /** Arranges a profile's entries for the formats whose apps can switch between a route's protocols and transports. */
 final class FallbackGroups {
 
-    /** The URL that apps fetch to test whether a server entry works. */
-    static final String TEST_URL = "https://www.gstatic.com/generate_204";
+    /** The URL that apps fetch to test a server entry. With HTTPS, each test would cost the user several kilobytes. */
+    static final String TEST_URL = "http://www.gstatic.com/generate_204";
 
-    static final int TEST_SECONDS = 60;
+    /** Apps give up a test after five seconds, so a fallback takes over within 15 seconds. */
+    static final int TEST_SECONDS = 8;
 
     private FallbackGroups() {}
 
@@ -49,13 +50,8 @@ final class FallbackGroups {
         return without(entries, to -> to.stack().transport() == ProtocolStack.Transport.XHTTP);
     }
 
-    /** Mihomo 1.19.2 takes XHTTP for plain TCP, and ignores a pinned certificate with gRPC. */
-    static List<ProfileEntry> forMihomo(List<ProfileEntry> entries) {
-        return without(
-                entries,
-                to -> to.stack().transport() == ProtocolStack.Transport.XHTTP
-                        || (to.stack().transport() == ProtocolStack.Transport.GRPC
-                                && !to.pinnedCertificate().isEmpty()));
+    static List<ProfileEntry> forMihomo(List<ProfileEntry> entries, MihomoApp app) {
+        return without(entries, to -> !app.supports(to));
     }
 
     private static List<ProfileEntry> without(List<ProfileEntry> entries, Predicate<InboundEndpoint> unusable) {

@@ -12,6 +12,9 @@ import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnAccount;
 import dev.covey.wire.XrayOutbound;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,11 +27,16 @@ final class MihomoFormatter {
     private static final int MIXED_PORT = 7890;
 
     private static final int TEST_SECONDS = 600;
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("(?<=[a-z])(?=[A-Z])|(?=[A-Z][a-z])");
 
     private MihomoFormatter() {}
 
-    static byte[] document(List<ProfileEntry> entries, SplitRouting split) {
-        ObjectNode config = Json.object().put("mixed-port", MIXED_PORT).put("mode", "rule");
+    static byte[] document(List<ProfileEntry> entries, SplitRouting split, MihomoApp app) {
+        ObjectNode config = Json.object();
+        if (!app.capturesDevice()) {
+            config.put("mixed-port", MIXED_PORT);
+        }
+        config.put("mode", "rule");
         ArrayNode proxies = config.putArray("proxies");
         entries.forEach(entry -> proxy(proxies.addObject().put("name", entry.name()), entry));
         groups(config.putArray("proxy-groups"), entries);
@@ -94,6 +102,14 @@ final class MihomoFormatter {
                     .put("Host", endpoint.httpHost());
         } else if (stack.transport() == ProtocolStack.Transport.GRPC) {
             proxy.putObject("grpc-opts").put("grpc-service-name", stack.path());
+        } else if (stack.transport() == ProtocolStack.Transport.XHTTP) {
+            proxy.set(
+                    "xhttp-opts",
+                    renamed(withXrayDefaults(
+                                    XrayOutbound.xhttp(endpoint.options().xhttpForClient())))
+                            .put("path", stack.path())
+                            .put("host", endpoint.httpHost())
+                            .put("mode", endpoint.options().xhttpMode()));
         }
         if (!account.flow().isEmpty()) {
             proxy.put("flow", account.flow());
@@ -103,12 +119,44 @@ final class MihomoFormatter {
         }
     }
 
+    /** Mihomo has no defaults for these settings, and the listener expects Xray's. */
+    private static ObjectNode withXrayDefaults(ObjectNode xhttp) {
+        ObjectNode defaults = Json.object();
+        if (xhttp.has("xPaddingObfsMode")) {
+            defaults.put("xPaddingKey", "x_padding")
+                    .put("xPaddingHeader", "X-Padding")
+                    .put("xPaddingPlacement", "queryInHeader");
+        }
+        if (xhttp.has("uplinkDataPlacement")) {
+            defaults.put(
+                    "uplinkDataKey",
+                    xhttp.path("uplinkDataPlacement").asString().equals("cookie") ? "x_data" : "X-Data");
+        }
+        return defaults.setAll(xhttp);
+    }
+
+    /** Mihomo writes Xray's names with dashes, such as no-grpc-header for noGRPCHeader. */
+    private static ObjectNode renamed(JsonNode xhttp) {
+        ObjectNode options = Json.object();
+        xhttp.forEachEntry((name, value) -> {
+            if (name.equals("xmux")) {
+                options.set("reuse-settings", renamed(value));
+            } else {
+                options.set(WORD_BOUNDARY.matcher(name).replaceAll("-").toLowerCase(Locale.ROOT), value);
+            }
+        });
+        return options;
+    }
+
     private static void tls(ObjectNode proxy, InboundEndpoint endpoint) {
         proxy.put("tls", true)
                 .put(
                         endpoint.stack().protocol() == ProtocolStack.Protocol.TROJAN ? "sni" : "servername",
                         endpoint.serverName())
-                .put("client-fingerprint", InboundEndpoint.FINGERPRINT);
+                .put("client-fingerprint", endpoint.options().fingerprint());
+        endpoint.options()
+                .alpn()
+                .forEach(protocol -> proxy.withArrayProperty("alpn").add(protocol));
         XrayOutbound.pin(endpoint).ifPresent(hash -> proxy.put("fingerprint", hash));
         if (endpoint.stack().security() == ProtocolStack.Security.REALITY) {
             proxy.putObject("reality-opts")

@@ -51,7 +51,7 @@ public sealed interface RequestedFormat {
                 .orElse(SubscriptionFormat.BASE64)));
     }
 
-    /** Returns the format to use while a profile has split lists, for which share links have no place. */
+    /** Returns the format to use while a profile has settings for which share links have no place. */
     static SubscriptionFormat withRules(SubscriptionFormat usual, Optional<String> userAgent) {
         return XRAY_APPS.matcher(userAgent.orElse("")).lookingAt() ? SubscriptionFormat.XRAY : usual;
     }

@@ -66,6 +66,7 @@ public final class ShareLinks {
         fields.put("type", EnumNames.of(stack.transport()))
                 .put(grpc ? "serviceName" : "path", stack.path())
                 .put(grpc ? "authority" : "host", server.target().httpHost());
+        addOptions(fields, server.target(), "mode");
         return fields.propertyStream()
                 .filter(field -> !field.getValue().asString().isEmpty())
                 .map(field -> field.getKey() + "=" + encoded(field.getValue().asString()))
@@ -88,18 +89,31 @@ public final class ShareLinks {
                 .put("path", to.stack().path())
                 .put("tls", to.stack().security() == ProtocolStack.Security.TLS ? "tls" : "");
         addHandshake(fields, to);
+        addOptions(fields, to, "type");
         return fields;
+    }
+
+    /** The parameter {@code fragment} is no part of the standard. Happ and Hiddify read it. */
+    private static void addOptions(ObjectNode fields, InboundEndpoint to, String modeField) {
+        to.options().fragmentation().ifPresent(pieces -> fields.put("fragment", pieces.toString()));
+        if (to.stack().transport() == ProtocolStack.Transport.XHTTP) {
+            fields.put(modeField, to.options().xhttpMode());
+            ObjectNode extra = XrayOutbound.xhttp(to.options().xhttpForClient());
+            if (!extra.isEmpty()) {
+                fields.put("extra", Json.text(extra));
+            }
+        }
     }
 
     private static void addHandshake(ObjectNode fields, InboundEndpoint to) {
         if (to.stack().security() == ProtocolStack.Security.NONE) {
             return;
         }
-        fields.put("sni", to.serverName()).put("fp", InboundEndpoint.FINGERPRINT);
+        fields.put("sni", to.serverName()).put("fp", to.options().fingerprint());
         if (to.stack().security() == ProtocolStack.Security.REALITY) {
             fields.put("pbk", to.publicKey()).put("sid", to.shortId());
         } else {
-            fields.put("alpn", String.join(",", to.stack().transport().alpn()));
+            fields.put("alpn", String.join(",", to.alpn()));
             XrayOutbound.pin(to).ifPresent(hash -> fields.put("pcs", hash));
         }
     }

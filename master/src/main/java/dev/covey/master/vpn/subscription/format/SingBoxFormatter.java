@@ -16,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Renders a subscription as a configuration for sing-box 1.12 or later. Proxy mode listens on 127.0.0.1:2080 for SOCKS
- * and HTTP and needs no privileges. Tunnel mode also captures all device traffic except to private addresses.
+ * and HTTP and needs no privileges. Tunnel mode captures all device traffic except to private addresses. It has no
+ * proxy port, through which an excluded app could learn the exit address.
  */
 final class SingBoxFormatter {
 
@@ -32,7 +33,7 @@ final class SingBoxFormatter {
 
     static byte[] proxy(List<ProfileEntry> entries, SplitRouting split) {
         ObjectNode config = start();
-        inbounds(config);
+        proxyPort(config);
         outbounds(config, entries);
         route(config, entries, split, false);
         return Json.bytes(config);
@@ -40,7 +41,8 @@ final class SingBoxFormatter {
 
     static byte[] tunnel(List<ProfileEntry> entries, SplitRouting split) {
         ObjectNode config = start();
-        ObjectNode tun = inbounds(config).addObject().put("type", "tun").put("tag", "tun");
+        ObjectNode tun =
+                config.putArray("inbounds").addObject().put("type", "tun").put("tag", "tun");
         tun.putArray("address").add("172.19.0.1/30").add("fdfe:dcba:9876::1/126");
         tun.put("auto_route", true).put("strict_route", true);
         outbounds(config, entries);
@@ -56,14 +58,13 @@ final class SingBoxFormatter {
         return config;
     }
 
-    private static ArrayNode inbounds(ObjectNode config) {
-        ArrayNode inbounds = config.putArray("inbounds");
-        inbounds.addObject()
+    private static void proxyPort(ObjectNode config) {
+        config.putArray("inbounds")
+                .addObject()
                 .put("type", "mixed")
                 .put("tag", "proxy")
                 .put("listen", "127.0.0.1")
                 .put("listen_port", PROXY_PORT);
-        return inbounds;
     }
 
     private static void outbounds(ObjectNode config, List<ProfileEntry> entries) {
@@ -80,8 +81,9 @@ final class SingBoxFormatter {
         FallbackGroups.choices(entries).forEach(choices::add);
         FallbackGroups.of(entries).forEach((name, servers) -> {
             ObjectNode group = outbounds.addObject().put("type", "urltest").put("tag", name);
+            // sing-box skips an entry whose last result is younger than the interval, which is every second time.
             group.put("url", FallbackGroups.TEST_URL)
-                    .put("interval", FallbackGroups.TEST_SECONDS + "s")
+                    .put("interval", (FallbackGroups.TEST_SECONDS / 2) + "s")
                     .put("tolerance", FALLBACK_TOLERANCE_MILLIS);
             servers.stream().map(Server::name).forEach(group.putArray("outbounds")::add);
         });
@@ -140,7 +142,16 @@ final class SingBoxFormatter {
 
     private static void tls(ObjectNode tls, InboundEndpoint endpoint) {
         tls.put("enabled", true).put("server_name", endpoint.serverName());
-        tls.putObject("utls").put("enabled", true).put("fingerprint", InboundEndpoint.FINGERPRINT);
+        tls.putObject("utls")
+                .put("enabled", true)
+                .put("fingerprint", endpoint.options().fingerprint());
+        endpoint.options()
+                .alpn()
+                .forEach(protocol -> tls.withArrayProperty("alpn").add(protocol));
+        // sing-box chooses the sizes and the delays itself.
+        endpoint.options()
+                .fragmentation()
+                .ifPresent(pieces -> tls.put(pieces.splitsRecords() ? "record_fragment" : "fragment", true));
         if (endpoint.stack().security() == ProtocolStack.Security.REALITY) {
             tls.putObject("reality")
                     .put("enabled", true)

@@ -52,13 +52,19 @@ public enum SubscriptionFormat {
 
     /** Renders the response body. Requires at least one entry. */
     public byte[] write(List<ProfileEntry> entries, SplitRouting split) {
+        return write(entries, split, "");
+    }
+
+    /** Renders the response body for the app with this {@code User-Agent}. */
+    public byte[] write(List<ProfileEntry> entries, SplitRouting split, String userAgent) {
+        var app = new MihomoApp(userAgent);
         return switch (this) {
             case BASE64 -> ShareLinks.base64(entries);
             case LINKS -> ShareLinks.plain(entries);
             case SING_BOX -> SingBoxFormatter.proxy(FallbackGroups.forSingBox(entries), split);
             case SING_BOX_TUN -> SingBoxFormatter.tunnel(FallbackGroups.forSingBox(entries), split);
             case XRAY -> XrayFormatter.array(entries, split);
-            case MIHOMO -> MihomoFormatter.document(FallbackGroups.forMihomo(entries), split);
+            case MIHOMO -> MihomoFormatter.document(FallbackGroups.forMihomo(entries, app), split, app);
         };
     }
 

@@ -7,6 +7,7 @@ import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.HelloFragments;
 import dev.covey.wire.XrayOutbound;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,7 @@ final class XrayFormatter {
         }
         config.put("remarks", group.getFirst().group());
         for (int i = 1; i < group.size(); i++) {
-            outbound(config.withArray("outbounds").insertObject(i).put("tag", "proxy-" + i), group.get(i));
+            insertOutbound(config.withArray("outbounds"), i, group.get(i));
         }
         config.putObject("observatory")
                 .put("probeUrl", FallbackGroups.TEST_URL)
@@ -98,15 +99,31 @@ final class XrayFormatter {
                 .put("protocol", "socks");
         socks.putObject("settings").put("auth", "noauth").put("udp", true);
         ArrayNode outbounds = config.putArray("outbounds");
-        outbound(outbounds.addObject().put("tag", "proxy"), entry);
+        insertOutbound(outbounds, 0, entry);
         outbounds.addObject().put("tag", UniqueEntryNames.DIRECT).put("protocol", "freedom");
         return config;
     }
 
-    private static void outbound(ObjectNode outbound, ProfileEntry entry) {
+    private static void insertOutbound(ArrayNode outbounds, int index, ProfileEntry entry) {
+        ObjectNode outbound = outbounds.insertObject(index).put("tag", index == 0 ? "proxy" : "proxy-" + index);
         switch (entry) {
-            case Server server -> outbound.setAll(XrayOutbound.of(server.target(), server.account()));
+            case Server server -> {
+                outbound.setAll(XrayOutbound.of(server.target(), server.account()));
+                server.target().options().fragmentation().ifPresent(pieces -> {
+                    outbound.withObject("/streamSettings/sockopt").put("dialerProxy", "fragment-" + index);
+                    fragmenter(outbounds.addObject().put("tag", "fragment-" + index), pieces);
+                });
+            }
             case Notice _ -> outbound.put("protocol", "blackhole");
         }
+    }
+
+    /** Unlike the newer setting finalmask, a second outbound works in all versions of Xray that apps have. */
+    private static void fragmenter(ObjectNode outbound, HelloFragments pieces) {
+        outbound.put("protocol", "freedom")
+                .withObject("/settings/fragment")
+                .put("packets", pieces.packets())
+                .put("length", pieces.bytes().toString())
+                .put("interval", pieces.delayMillis().toString());
     }
 }

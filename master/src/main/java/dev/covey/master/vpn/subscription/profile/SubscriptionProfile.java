@@ -65,6 +65,17 @@ public record SubscriptionProfile(
                 : withEntries(kept);
     }
 
+    /**
+     * Returns whether it has split lists, multiplexing or fragmentation, for which standard share links have no place.
+     */
+    public boolean needsFullConfiguration() {
+        return split.usesLists()
+                || entries.stream()
+                        .anyMatch(entry -> entry instanceof ProfileEntry.Server server
+                                && (server.target().options().multiplex() > 0
+                                        || !server.target().options().fragment().isEmpty()));
+    }
+
     /** Omits all secrets. */
     @Override
     public String toString() {

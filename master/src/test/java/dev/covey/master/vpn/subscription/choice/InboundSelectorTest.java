@@ -53,7 +53,7 @@ class InboundSelectorTest {
                 candidate.inbound(),
                 candidate.node(),
                 candidate.name(),
-                candidate.targets().getFirst(),
+                candidate.targets().getFirst().endpoint(),
                 candidate.coefficientMilli(),
                 false);
     }

@@ -1,0 +1,191 @@
+package dev.covey.model.vpn;
+
+import dev.covey.model.Copyable;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How the connections of apps look to a censor.
+ *
+ * @param fingerprint The browser whose TLS handshake apps imitate: chrome, firefox, safari, ios, edge, qq, random or
+ *     randomized. Without Reality also android and 360.
+ * @param alpn The protocols that apps offer in TLS: h2, http/1.1 or h3. By default the transport decides.
+ * @param multiplex How many connections may share one tunnel; 0 for no multiplexing.
+ * @param fragment Makes apps send the TLS ClientHello in pieces, such as 100-200,10-20 for their bytes and the
+ *     milliseconds between them. A third part, such as 1-3, splits those writes instead.
+ * @param xhttpMode How XHTTP uploads: auto, packet-up, stream-up or stream-one.
+ * @param xhttpPadding The bytes that pad each XHTTP request, such as 200-2000; empty for 100-1000.
+ * @param xhttpExtra Further XHTTP settings under Xray's names, such as sessionPlacement=header or
+ *     xmux.maxConnections=2.
+ */
+@Copyable
+public record ConnectionOptions(
+        @SinceLevel(2) @Setting(byDefault = "\"chrome\"", option = "--tls-fingerprint", label = "BROWSER")
+        String fingerprint,
+
+        @SinceLevel(2) @Setting(byDefault = "[]", label = "PROTOCOL")
+        List<String> alpn,
+
+        @SinceLevel(2) @Setting(byDefault = "0", min = 0, max = ConnectionOptions.MAX_MULTIPLEX)
+        int multiplex,
+
+        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "BYTES,DELAY")
+        String fragment,
+
+        @SinceLevel(2) @Setting(byDefault = "\"auto\"", label = "MODE")
+        String xhttpMode,
+
+        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "BYTES")
+        String xhttpPadding,
+
+        @SinceLevel(2) @Setting(byDefault = "[]", label = "NAME=VALUE", itemsHaveCommas = true)
+        List<String> xhttpExtra)
+        implements ConnectionOptionsBuilder.With {
+    /** Xray's limit for the connections in one tunnel. */
+    public static final int MAX_MULTIPLEX = 128;
+
+    /** Those that Xray, sing-box and Mihomo all know. sing-box refuses a whole profile that has another. */
+    private static final List<String> FINGERPRINTS =
+            List.of("chrome", "firefox", "safari", "ios", "edge", "qq", "random", "randomized", "android", "360");
+
+    /** The padding is in a header, and Xray takes 8,192 bytes of headers. */
+    private static final int MAX_PADDING_BYTES = 7000;
+
+    /** The options of an inbound for which none are set. */
+    public static final ConnectionOptions DEFAULT =
+            new ConnectionOptions("chrome", List.of(), 0, "", "auto", "", List.of());
+
+    public ConnectionOptions {
+        FieldChecks.that(
+                FINGERPRINTS.contains(fingerprint),
+                "fingerprint",
+                "one of " + String.join(", ", FINGERPRINTS),
+                fingerprint);
+        alpn = alpn.stream().distinct().toList();
+        alpn.forEach(each -> FieldChecks.that(each.matches("h2|h3|http/1\\.1"), "alpn", "h2, http/1.1 or h3", each));
+        FieldChecks.range("multiplex", multiplex, 0, MAX_MULTIPLEX);
+        if (!fragment.isEmpty()) {
+            FieldChecks.parses(() -> HelloFragments.parse(fragment));
+        }
+        FieldChecks.that(
+                xhttpMode.matches("auto|packet-up|stream-up|stream-one"),
+                "xhttpMode",
+                "auto, packet-up, stream-up or stream-one",
+                xhttpMode);
+        if (!xhttpPadding.isEmpty()) {
+            FieldChecks.parses(() -> NumberRange.parse("xhttpPadding", xhttpPadding, 1, MAX_PADDING_BYTES));
+        }
+        xhttpExtra = List.copyOf(xhttpExtra);
+        XhttpSetting.check(xhttpExtra, xhttpMode, multiplex);
+    }
+
+    /** Refuses, with a problem, the options that have no effect on this protocol and transport or that break it. */
+    public void checkFits(ProtocolStack stack) {
+        boolean handshakes = stack.security() != ProtocolStack.Security.NONE;
+        FieldChecks.require(
+                handshakes
+                        || fragmentation().filter(HelloFragments::splitsRecords).isEmpty(),
+                "fragment",
+                "needs TLS or Reality, unless it names the writes to split, as in 100-200,10-20,1-3.");
+        if (stack.security() == ProtocolStack.Security.REALITY) {
+            checkFitsReality();
+        }
+        FieldChecks.require(
+                multiplex == 0 || !stack.overTcp(ProtocolStack.Protocol.VLESS),
+                "multiplex",
+                "cannot be used with VLESS over TCP, because its flow Vision forbids that. Use the transport grpc or xhttp.");
+        FieldChecks.require(
+                multiplex == 0 || stack.protocol() != ProtocolStack.Protocol.SHADOWSOCKS,
+                "multiplex",
+                "cannot be used with Shadowsocks.");
+        if (!alpn.isEmpty()) {
+            checkAlpn(stack);
+        }
+        if (stack.transport() != ProtocolStack.Transport.XHTTP) {
+            FieldChecks.require(xhttpMode.equals(DEFAULT.xhttpMode), "xhttpMode", "is only for the transport xhttp.");
+            FieldChecks.require(xhttpPadding.isEmpty(), "xhttpPadding", "is only for the transport xhttp.");
+            FieldChecks.require(xhttpExtra.isEmpty(), "xhttpExtra", "is only for the transport xhttp.");
+        }
+    }
+
+    void checkFitsReality() {
+        FieldChecks.require(
+                !fingerprint.matches("android|360"),
+                "fingerprint",
+                "cannot be android or 360 with Reality or with hops, which need TLS 1.3.");
+    }
+
+    private void checkAlpn(ProtocolStack stack) {
+        FieldChecks.require(
+                stack.security() == ProtocolStack.Security.TLS,
+                "alpn",
+                "is only for the security tls. With Reality, the fingerprint decides.");
+        switch (stack.transport()) {
+            case WS, HTTPUPGRADE ->
+                FieldChecks.require(alpn.equals(List.of("http/1.1")), "alpn", "must be http/1.1 for this transport.");
+            case GRPC -> FieldChecks.require(alpn.contains("h2"), "alpn", "must include h2 for gRPC.");
+            case TCP -> FieldChecks.require(!usesQuic(), "alpn", "must include h2 or http/1.1.");
+            case XHTTP ->
+                FieldChecks.require(
+                        alpn.size() == 1 || alpn.contains("h2"), "alpn", "must be one protocol, or include h2.");
+        }
+    }
+
+    /** Whether apps connect with HTTP/3, which only a CDN serves. */
+    boolean usesQuic() {
+        return alpn.equals(List.of("h3"));
+    }
+
+    /** Parses {@link #fragment}; empty if apps send their data in one piece. */
+    public Optional<HelloFragments> fragmentation() {
+        return Optional.of(fragment).filter(text -> !text.isEmpty()).map(HelloFragments::parse);
+    }
+
+    /** Returns XHTTP's padding, multiplexing and further settings for a client. */
+    public List<XhttpSetting> xhttpForClient() {
+        List<XhttpSetting> all =
+                new ArrayList<>(xhttpExtra.stream().map(XhttpSetting::parse).toList());
+        if (!xhttpPadding.isEmpty()) {
+            all.add(new XhttpSetting(XhttpSetting.PADDING, xhttpPadding));
+        }
+        if (multiplex > 0) {
+            all.add(new XhttpSetting(XhttpSetting.CONCURRENCY, Integer.toString(multiplex)));
+        }
+        return all;
+    }
+
+    /** Returns the settings of an XHTTP listener. It accepts every mode that those settings allow. */
+    public List<XhttpSetting> xhttpForServer() {
+        List<XhttpSetting> all = new ArrayList<>(xhttpExtra.stream()
+                .map(XhttpSetting::parse)
+                .filter(XhttpSetting::concernsServer)
+                .toList());
+        if (all.stream().anyMatch(XhttpSetting::needsPacketMode)) {
+            all.add(new XhttpSetting("mode", xhttpMode));
+        }
+        if (!acceptedPadding().equals(XhttpSetting.DEFAULT_PADDING)) {
+            all.add(new XhttpSetting(XhttpSetting.PADDING, acceptedPadding().toString()));
+        }
+        return all;
+    }
+
+    /** Returns whether a listener with these options serves the apps that still have the earlier options. */
+    public boolean serves(ConnectionOptions earlier) {
+        return acceptedPadding().union(earlier.acceptedPadding()).equals(acceptedPadding())
+                && Set.copyOf(withXhttpPadding("").xhttpForServer())
+                        .equals(Set.copyOf(earlier.withXhttpPadding("").xhttpForServer()));
+    }
+
+    /** The default padding stays valid, for the apps that have not refreshed or that ignore the setting. */
+    private NumberRange acceptedPadding() {
+        return xhttpPadding.isEmpty()
+                ? XhttpSetting.DEFAULT_PADDING
+                : NumberRange.parse("xhttpPadding", xhttpPadding, 1, MAX_PADDING_BYTES)
+                        .union(XhttpSetting.DEFAULT_PADDING);
+    }
+}
