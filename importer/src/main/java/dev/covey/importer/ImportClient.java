@@ -89,9 +89,9 @@ record ImportClient(ApiClient api, boolean plan) {
     /** Sends any number of writes, and hands each its result. */
     void bulk(String plural, String action, Stream<Write> writes) {
         // The panel has chosen the masquerade sites, and the server entries that apps have cached need those sites,
-        // even if a site fails Covey's check.
-        String path =
-                "%s/%s:bulk?plan=%s%s".formatted(SELF, plural, plan, plural.equals("inbounds") ? "&force=true" : "");
+        // even if a site fails Covey's check. An update breaks only the entries that the panel itself has broken.
+        String path = "%s/%s:bulk?plan=%s%s"
+                .formatted(SELF, plural, plan, plural.equals("inbounds") ? "&force=true&destroyData=true" : "");
         for (var rest = writes.iterator(); rest.hasNext(); ) {
             List<Write> batch = new ArrayList<>();
             for (int bytes = 0; rest.hasNext() && bytes < MAX_REQUEST_BYTES && batch.size() < MAX_ITEMS; ) {

@@ -9,7 +9,8 @@ import java.util.Optional;
  * What the operator decides about an import.
  *
  * @param name the panel's name in Covey
- * @param nodes the workers that get the inbounds; none for those of the last import, or else the only VPN worker
+ * @param nodes the workers that get the inbounds, each as NODE or as NODE=ADDRESS with the address of a host; none for
+ *     those of the last import, or else the only VPN worker
  * @param inbounds the panel's names of the inbounds to put on those workers; none for all
  * @param urls where imported subscription URLs are answered; none for what the panel's settings say
  * @param start whether inbounds and imported subscription URLs are on; if absent, a first import starts them and a

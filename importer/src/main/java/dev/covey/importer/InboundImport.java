@@ -19,17 +19,18 @@ import dev.covey.model.vpn.ProtocolStack;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Creates a panel's inbounds on workers, and updates those that the panel has changed since the last import. */
 final class InboundImport {
-    private static final String NEW_NAMES =
-            "After a refresh, apps show each server under its inbound's name instead of the panel's remark. You can rename the inbounds.";
-
     final List<ImportEntry> entries = new ArrayList<>();
     final List<ImportNote> notes = new ArrayList<>();
     final List<JsonNode> nodes;
@@ -39,6 +40,8 @@ final class InboundImport {
     private final ImportOptions options;
     private final FreeNames names = new FreeNames();
     private final List<JsonNode> imported;
+    private final Map<String, JsonNode> statedWorkers = new TreeMap<>();
+    private final HostPlacement placement;
     private final List<ImportClient.Write> creations = new ArrayList<>();
     private final List<ImportClient.Write> updates = new ArrayList<>();
 
@@ -50,7 +53,11 @@ final class InboundImport {
     }
 
     /** Reads the cluster and chooses the workers; writes nothing. */
-    InboundImport(ImportClient client, ImportOptions options) {
+    InboundImport(
+            ImportClient client,
+            ImportOptions options,
+            List<PanelInbound> inbounds,
+            Function<String, List<String>> resolver) {
         this.client = client;
         this.options = options;
         List<JsonNode> all = client.list("inbounds");
@@ -60,6 +67,14 @@ final class InboundImport {
                 .toList();
         nodes = client.list("nodes");
         workers = chooseWorkers();
+        placement = new HostPlacement(
+                inbounds,
+                Stream.concat(workers.stream(), nodesOf(imported).stream())
+                        .distinct()
+                        .toList(),
+                statedWorkers,
+                imported,
+                resolver);
     }
 
     private List<JsonNode> chooseWorkers() {
@@ -72,16 +87,27 @@ final class InboundImport {
                 .collect(Collectors.joining(", ", "one of the VPN workers (", ")"));
         if (!options.nodes().isEmpty()) {
             return options.nodes().stream()
-                    .map(wanted -> able.stream()
-                            .filter(node -> name(node).equals(wanted)
-                                    || node.path("id").asString("").equals(wanted))
-                            .findFirst()
-                            .orElseThrow(() -> new ProblemException(new Problem.Invalid("node", choices, wanted))))
+                    .map(wanted -> worker(wanted, able, choices))
                     .distinct()
                     .toList();
         }
         FieldChecks.require(!imported.isEmpty() || able.size() == 1, "node", "is required: name " + choices + ".");
         return imported.isEmpty() ? able : nodesOf(imported);
+    }
+
+    /** Reads {@code NODE} or {@code NODE=ADDRESS}. */
+    private JsonNode worker(String text, List<JsonNode> able, String choices) {
+        Function<String, Optional<JsonNode>> find = wanted -> able.stream()
+                .filter(node -> name(node).equals(wanted)
+                        || node.path("id").asString("").equals(wanted))
+                .findFirst();
+        return find.apply(text).orElseGet(() -> {
+            int split = text.lastIndexOf('=');
+            JsonNode worker = find.apply(text.substring(0, Math.max(0, split)))
+                    .orElseThrow(() -> new ProblemException(new Problem.Invalid("node", choices, text)));
+            statedWorkers.put(text.substring(split + 1).toLowerCase(Locale.ROOT), worker);
+            return worker;
+        });
     }
 
     static boolean has(JsonNode node, String field, String value) {
@@ -136,9 +162,6 @@ final class InboundImport {
                 targets.put(inbound.id(), new Target(route, translator.stack(), copies));
             }
         }
-        if (!creations.isEmpty()) {
-            notes.add(ImportNote.changed(NEW_NAMES));
-        }
         List<String> current = inbounds.stream().map(routes::idOf).toList();
         imported.stream()
                 .filter(inbound -> !current.contains(label(inbound, ID_LABEL)))
@@ -178,11 +201,14 @@ final class InboundImport {
                 .toList();
         for (JsonNode worker : places) {
             List<ImportNote> own = new ArrayList<>();
-            ObjectNode body = translator.settings(address(worker), hosts(inbound, worker, places), own);
+            List<HostPlacement.Placed> hosts = placement.on(worker, inbound, places);
+            hosts.forEach(host -> note(host, worker));
+            ObjectNode body = translator.settings(address(worker), hosts, own);
             String version = digest(body);
             body.putObject("labels")
                     .put(PANEL_LABEL, options.name())
                     .put(ID_LABEL, id)
+                    .put(HostPlacement.LABEL, HostPlacement.label(hosts))
                     .put(VERSION_LABEL, version);
             Optional<JsonNode> old = on(worker, copies);
             var entry = new ImportEntry(
@@ -206,24 +232,15 @@ final class InboundImport {
         return placed;
     }
 
-    /** Covey's own credentials are valid on one worker, so among several each advertises only its own address. */
-    private List<PanelInbound.Host> hosts(PanelInbound inbound, JsonNode worker, List<JsonNode> places) {
-        for (PanelInbound.Host host : inbound.hosts()) {
-            if (places.stream().noneMatch(node -> isAt(host, node))) {
-                notes.add(ImportNote.changed(
-                        places.size() == 1
-                                ? "Server lines name %s, which must lead to the worker '%s'."
-                                        .formatted(host.address(), name(worker))
-                                : "Cached server lines name %s, which must lead to one of the workers. New lines name the workers."
-                                        .formatted(host.address())));
-            }
+    private void note(HostPlacement.Placed placed, JsonNode worker) {
+        String address = placed.host().address();
+        if (!address.isEmpty() && !address.equalsIgnoreCase(address(worker))) {
+            notes.add(ImportNote.changed(
+                    placed.guessed()
+                            ? "Nothing shows that %1$s leads to the worker '%2$s', so its new server lines name that worker. Cached lines work on any worker. To keep the address or choose its worker, use --node NODE=%1$s."
+                                    .formatted(address, name(worker))
+                            : "Server lines name %s, which must lead to the worker '%s'."
+                                    .formatted(address, name(worker))));
         }
-        return inbound.hosts().stream()
-                .filter(host -> places.size() == 1 || isAt(host, worker))
-                .toList();
-    }
-
-    private static boolean isAt(PanelInbound.Host host, JsonNode node) {
-        return host.address().isEmpty() || host.address().equalsIgnoreCase(address(node));
     }
 }

@@ -119,15 +119,10 @@ final class InboundTranslator {
      *
      * @param hosts those that lead to that worker
      */
-    ObjectNode settings(String workerAddress, List<PanelInbound.Host> hosts, List<ImportNote> notes) {
+    ObjectNode settings(String workerAddress, List<HostPlacement.Placed> hosts, List<ImportNote> notes) {
         ObjectNode body =
                 stackFields().put("port", Integer.parseInt(port())).put("blockTorrents", inbound.blockTorrents());
-        body.set(
-                "advertise",
-                array(hosts.stream()
-                        .map(host -> advertised(host, workerAddress))
-                        .distinct()
-                        .toList()));
+        body.setAll(new HostTranslator(inbound, stack(), workerAddress, notes).settings(hosts));
         if (inbound.security().equals("reality")) {
             addReality(body);
             if (body.has("localPort")) {
@@ -154,18 +149,6 @@ final class InboundTranslator {
                     "Inbounds that were its fallbacks share its port. A fallback to a web server stays behind."));
         }
         return body;
-    }
-
-    private String advertised(PanelInbound.Host host, String workerAddress) {
-        String address = host.address().isEmpty() ? workerAddress : host.address();
-        String header = host.hostHeader().isEmpty() ? transport.path("host").asString("") : host.hostHeader();
-        String security = host.security().equals("tls") && inbound.security().equals("none") ? "tls" : "";
-        String query = Stream.of("sni=" + host.serverName(), "host=" + header, "security=" + security)
-                .filter(pair -> !pair.endsWith("="))
-                .collect(Collectors.joining("&"));
-        return (address.contains(":") && !address.startsWith("[") ? "[" + address + "]" : address)
-                + (host.port() == 0 ? "" : ":" + host.port())
-                + (query.isEmpty() ? "" : "?" + query);
     }
 
     private void addReality(ObjectNode body) {

@@ -11,11 +11,14 @@ import dev.covey.model.vpn.ImportReport;
 import dev.covey.model.vpn.ImportReport.ImportFinding;
 import dev.covey.model.vpn.ImportReport.ImportOutcome;
 import dev.covey.model.vpn.ImportReport.ImportTotals;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Imports one panel into a cluster, or plans that. Blocks; for one thread. */
@@ -28,11 +31,25 @@ public record PanelImport(SourcePanel software, PanelFiles files, ImportOptions 
      * @throws CliException if the cluster is unreachable or refuses the panel; single users and inbounds are reported
      */
     public ImportReport run(ApiClient api, PanelData data) {
+        return run(api, data, PanelImport::resolve);
+    }
+
+    private static List<String> resolve(String name) {
+        try {
+            return Stream.of(InetAddress.getAllByName(name))
+                    .map(InetAddress::getHostAddress)
+                    .toList();
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
+    }
+
+    ImportReport run(ApiClient api, PanelData data, Function<String, List<String>> resolver) {
         List<String> names = data.inbounds().stream().map(PanelInbound::name).toList();
         options.inbounds().forEach(name -> FieldChecks.that(names.contains(name), "inbound", "one of " + names, name));
         var client = new ImportClient(api, options.plan());
         var links = new LinkImport(client, options, data);
-        var inbounds = new InboundImport(client, options);
+        var inbounds = new InboundImport(client, options, data.inbounds(), resolver);
         var routes = new RouteImport(client, options.name(), data.installation());
         var users = new UserTransfer(client, options.name());
         List<String> urls = links.run(software, files, inbounds);
@@ -42,7 +59,7 @@ public record PanelImport(SourcePanel software, PanelFiles files, ImportOptions 
             start.ifPresent(new PanelSwitch(api, options.name())::set);
         }
         Map<ImportNote, Long> notes = new LinkedHashMap<>();
-        Stream.of(links.notes, inbounds.notes, users.notes, files.notes(), data.notes())
+        Stream.of(links.notes, inbounds.notes, List.of(routes.note()), users.notes, files.notes(), data.notes())
                 .flatMap(List::stream)
                 .forEach(note -> notes.put(note, 0L));
         users.entries.forEach(user -> user.notes.forEach(note -> notes.merge(note, 1L, Long::sum)));

@@ -105,6 +105,9 @@ final class UserTranslator {
             notes.add(ImportNote.dropped(
                     "None of the user's inbounds comes over, so the user needs another to connect."));
         }
+        if (routes.opensAllRoutes() && !allowed.isEmpty() && allowed.containsAll(targets.values())) {
+            return List.of();
+        }
         return allowed.isEmpty()
                 ? List.of(routes.empty())
                 : allowed.stream().map(InboundImport.Target::route).distinct().toList();

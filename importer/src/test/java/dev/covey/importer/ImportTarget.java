@@ -12,14 +12,19 @@ import dev.covey.master.wiring.MasterApi;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.ImportReport;
+import dev.covey.model.vpn.InboundStatus;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
@@ -28,6 +33,7 @@ final class ImportTarget implements AutoCloseable {
     final ApiFixture fixture = new ApiFixture();
     final ApiClient api;
     final String linkOrigin;
+    final Map<String, List<String>> dns = new HashMap<>();
     private final MasterApi master;
 
     ImportTarget(Path directory) throws IOException {
@@ -72,11 +78,26 @@ final class ImportTarget implements AutoCloseable {
 
     ImportReport run(PanelSample sample, Path database, ImportOptions options) {
         PanelFiles files = PanelFiles.at(database);
-        return new PanelImport(sample.panel, files, options).run(api, sample.read(files));
+        return new PanelImport(sample.panel, files, options)
+                .run(api, sample.read(files), name -> dns.getOrDefault(name, List.of()));
     }
 
     JsonNode get(String plural, String name) {
         return api.get(ImportClient.path(plural, name)).json();
+    }
+
+    /** Returns the parameters of a user's server lines, once all workers and inbounds serve. */
+    List<Map<String, String>> lines(String user) {
+        var seed = new ResourceSeeder(fixture.store);
+        var ready = new NodeStatus(NodeStatus.State.READY, fixture.time.instant(), "", "1.0", List.of());
+        fixture.store.view().ids(CoreKinds.NODE).forEach(id -> seed.status(CoreKinds.NODE, id, ready));
+        fixture.store
+                .view()
+                .ids(VpnKinds.INBOUND)
+                .forEach(id -> seed.status(VpnKinds.INBOUND, id, new InboundStatus(InboundStatus.State.ACTIVE, "", 1)));
+        return api.get(ImportClient.path("users", user) + "/link").json().findValuesAsString("link").stream()
+                .map(ServerLine::parameters)
+                .toList();
     }
 
     private long revision() {

@@ -48,7 +48,9 @@ final class PanelImportTest {
         Path file = MARZBAN.copyTo(directory);
         cluster.apply(MARZBAN, file);
         cluster.api.patch(SELF + "/users/ben_50", Map.of("name", "ben", "note", "edited"));
-        cluster.api.patch(ImportClient.path("inbounds", "VMess Websocket"), Map.of("name", "ws", "port", 8081));
+        cluster.api.patch(
+                ImportClient.path("inbounds", "VMess Websocket") + "?destroyData=true",
+                Map.of("name", "ws", "port", 8081));
         cluster.api.delete(SELF + "/users/abc");
         new PanelSwitch(cluster.api, "old").set(false);
         PanelSample.change(file, """
@@ -179,12 +181,6 @@ final class PanelImportTest {
     }
 
     @Test
-    void thePlanSaysThatRemarksAreReplaced() {
-        assertThat(cluster.plan(MARZBAN, MARZBAN.database()).notes())
-                .anyMatch(note -> note.text().contains("instead of the panel's remark"));
-    }
-
-    @Test
     void aSecondInstallationNeedsItsOwnName() {
         cluster.apply(XUI_2, XUI_2.database());
         new ResourceSeeder(cluster.fixture.store).node("w2", NodeRole.WORKER);
@@ -209,8 +205,8 @@ final class PanelImportTest {
         JsonNode second = cluster.get("inbounds", "VLESS TCP REALITY (w2)");
         assertThat(List.of("publicKey", "shortIds", "route"))
                 .allMatch(field -> first.required(field).equals(second.path(field)));
-        assertThat(first.path("advertise")).isEmpty();
-        assertThat(second.path("advertise")).hasToString("[\"fi.example.com\"]");
+        assertThat(first.path("advertise")).hasToString("[\"vpn.example.com\"]");
+        assertThat(second.path("advertise")).isEmpty();
     }
 
     @Test

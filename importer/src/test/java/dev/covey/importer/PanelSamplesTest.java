@@ -2,6 +2,7 @@ package dev.covey.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.importer.panel.SourcePanel;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.vpn.ImportReport;
 import java.io.IOException;
@@ -62,11 +63,15 @@ final class PanelSamplesTest {
             "clash-yaml",
             ".*proxies.*");
 
+    /** The parameters that mean the same as their absence. */
+    private static final Set<String> DEFAULTS = Set.of("type=tcp", "extra={\"mode\":\"auto\"}");
+
     @ParameterizedTest
     @EnumSource
     void usersAndLinksAreThoseOfThePanel(PanelSample sample, @TempDir Path directory) throws IOException {
         JsonNode expected = sample.expected();
         try (var cluster = new ImportTarget(directory)) {
+            cluster.api.patch(ImportClient.path("nodes", "m1"), Map.of("publicAddress", "vpn.example.com"));
             ImportReport report = cluster.apply(sample, sample.database());
             assertThat(report.hasRefusals()).as(report::toString).isFalse();
             assertThat(report.totals().created())
@@ -83,6 +88,7 @@ final class PanelSamplesTest {
                     .atMost(Duration.ofMinutes(1))
                     .ignoreExceptions()
                     .until(() -> app.get("/").status() == 404);
+            compareLines(cluster, sample, report);
             long mark = 1L << 50;
             for (JsonNode user : expected.path("users")) {
                 String name =
@@ -104,6 +110,43 @@ final class PanelSamplesTest {
                     .allMatch(link -> app.get(link.path("path").asString()).status() == 404);
             assertThat(expected.path("forms")).isNotEmpty().allSatisfy(form -> compareForm(app, form));
         }
+    }
+
+    /** Compares the lines of the user who has the most, in order and parameter by parameter. */
+    private static void compareLines(ImportTarget cluster, PanelSample sample, ImportReport report) throws IOException {
+        JsonNode user = sample.expected()
+                .path("users")
+                .valueStream()
+                .filter(each -> each.path("name").asString().startsWith("carla"))
+                .findFirst()
+                .orElseThrow();
+        List<Map<String, String>> theirs = user.path("links").findValuesAsString("link").stream()
+                .filter(link -> !link.startsWith("hysteria"))
+                .map(ServerLine::parameters)
+                .toList();
+        assertThat(cluster.lines(
+                        user.at("/clients/0/email").asString(user.path("name").asString())))
+                .zipSatisfy(
+                        theirs,
+                        (ours, line) -> line.forEach((name, value) -> {
+                            String own = ours.getOrDefault(name, "");
+                            if (name.equals("spx")) {
+                                assertThat(report.toString()).contains("spiderX");
+                            } else if (name.equals("ps") && sample.panel == SourcePanel.XUI) {
+                                assertThat(value).startsWith(own);
+                                assertThat(report.toString()).contains("that 3x-ui appends");
+                            } else if (name.matches("sni|sid") && line.containsKey("pbk")) {
+                                // The panel picks one of the inbound's values at random.
+                                assertThat(new PanelSwitch(cluster.api, "old").inbounds())
+                                        .anySatisfy(inbound -> assertThat(
+                                                        inbound.path(name.equals("sni") ? "serverNames" : "shortIds")
+                                                                .valueStream()
+                                                                .map(JsonNode::asString))
+                                                .contains(value, own));
+                            } else if (!own.isEmpty() || !DEFAULTS.contains(name + "=" + value)) {
+                                assertThat(own).as("%s of %s", name, line).isEqualTo(value);
+                            }
+                        }));
     }
 
     private static void compare(ImportTarget cluster, String name, JsonNode user) {

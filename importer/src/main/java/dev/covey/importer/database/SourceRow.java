@@ -35,7 +35,8 @@ public final class SourceRow {
         this.values = List.copyOf(values);
     }
 
-    List<String> columns() {
+    /** Returns the names of its columns. */
+    public List<String> columns() {
         return columns;
     }
 

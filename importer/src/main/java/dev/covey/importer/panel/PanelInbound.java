@@ -1,6 +1,5 @@
 package dev.covey.importer.panel;
 
-import dev.covey.importer.database.SourceRow;
 import dev.covey.model.json.Json;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -9,7 +8,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -19,36 +17,8 @@ import tools.jackson.databind.JsonNode;
  * @param xray its part of the Xray configuration, with the port and the security that clients see
  * @param hosts the server entries that the panel hands out for it
  */
-public record PanelInbound(String id, String name, JsonNode xray, List<Host> hosts, boolean blockTorrents) {
+public record PanelInbound(String id, String name, JsonNode xray, List<PanelHost> hosts, boolean blockTorrents) {
     private static final int MAX_TEXT_ID_BYTES = 30;
-
-    /** The values in a server entry that override the inbound's own; empty or 0 where nothing is overridden. */
-    public record Host(String address, int port, String serverName, String hostHeader, String security) {
-        /** Reads a row of the table {@code hosts}, which all four panels have, as one host for each address. */
-        static Stream<Host> of(SourceRow row) {
-            if (row.flag("is_disabled") || row.flag("is_hidden")) {
-                return Stream.empty();
-            }
-            String security = (row.text("security") + row.text("security_layer")).toLowerCase(Locale.ROOT);
-            return choices(row.text("address"))
-                    .map(address -> new Host(
-                            address,
-                            (int) row.number("port"),
-                            row.flag("override_sni_from_address") ? address : first(row.text("sni")),
-                            first(row.text("host") + row.text("host_header")),
-                            security.matches("tls|none") ? security : ""));
-        }
-
-        private static String first(String list) {
-            return choices(list).findFirst().orElse("");
-        }
-
-        /** The panel replaces a star by random text, and a variable such as SERVER_IP by its own address. */
-        private static Stream<String> choices(String list) {
-            return Stream.of(list.split(","))
-                    .map(each -> each.contains("{") ? "" : each.strip().replace("*", "www"));
-        }
-    }
 
     /** Returns the protocol, as Xray names it. */
     public String protocol() {

@@ -22,7 +22,9 @@ record PanelXrayConfig(JsonNode root) {
                         tag,
                         tag,
                         asSeenByClients(inbound),
-                        hosts.apply(tag).flatMap(PanelInbound.Host::of).toList(),
+                        hosts.apply(tag)
+                                .flatMap(row -> PanelHost.of(row, row.text("remark"), inbounds.size()))
+                                .toList(),
                         blocksTorrents()));
             }
         }

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -51,6 +53,14 @@ final class XuiReader {
                 .findFirst()
                 .map(row -> new PanelXrayConfig(row.json("value")));
         template.ifPresent(config -> notes.addAll(config.notes()));
+        notes.add(
+                ImportNote.changed(
+                        "Servers keep their names, without the e-mail, traffic and days that 3x-ui appends. An inbound's display name can show those."));
+        Stream.of("subJsonFragment", "subJsonNoises", "subJsonMux", "subJsonRules", "subJsonFinalMask")
+                .filter(key -> !setting(key, "").isEmpty())
+                .forEach(key -> notes.add(ImportNote.dropped(
+                        "The setting %s stays behind. In Covey, each inbound has its own such settings."
+                                .formatted(key))));
         List<SourceRow> rows = database.rows("inbounds");
         ObjectNode config = Json.object();
         ArrayNode parts = config.putArray("inbounds");
@@ -61,9 +71,9 @@ final class XuiReader {
             JsonNode xray = new PanelXrayConfig(config).asSeenByClients(parts.path(i));
             var inbound = new PanelInbound(
                     row.text("id"),
-                    row.text(row.text("remark").isBlank() ? "tag" : "remark"),
+                    name(row),
                     xray,
-                    hosts(row, xray),
+                    hosts(row, xray, i),
                     template.map(PanelXrayConfig::blocksTorrents).orElse(true));
             readClients(row, inbound);
             if (row.flag("enable")) {
@@ -86,21 +96,30 @@ final class XuiReader {
                 .set("streamSettings", row.json("stream_settings").asOptional().orElseGet(Json::object));
     }
 
-    private List<PanelInbound.Host> hosts(SourceRow row, JsonNode xray) {
-        Stream<PanelInbound.Host> proxies = xray.at("/streamSettings/externalProxy")
-                .valueStream()
-                .map(proxy -> new PanelInbound.Host(
-                        proxy.path("dest").asString(""),
-                        proxy.path("port").asInt(0),
-                        proxy.path("sni").asString(""),
-                        "",
-                        proxy.path("forceTls").asString("").replace("same", "")));
-        return Stream.concat(
-                        database.index("hosts", "inbound_id").apply(row.text("id")).stream()
-                                .flatMap(PanelInbound.Host::of),
-                        proxies)
-                .distinct()
-                .toList();
+    private static String name(SourceRow inbound) {
+        return inbound.text(inbound.text("remark").isBlank() ? "tag" : "remark");
+    }
+
+    /** The table of version 3 replaces the external proxies of version 2. Without either, the panel names itself. */
+    private List<PanelHost> hosts(SourceRow row, JsonNode xray, int place) {
+        List<SourceRow> rows = database.index("hosts", "inbound_id").apply(row.text("id"));
+        UnaryOperator<String> name = remark -> name(row) + (remark.isEmpty() || rows.size() == 1 ? "" : "-" + remark);
+        List<PanelHost> hosts = new ArrayList<>(rows.stream()
+                .flatMap(host -> PanelHost.of(host, name.apply(host.text("remark")), place))
+                .toList());
+        if (hosts.isEmpty()) {
+            for (JsonNode proxy : xray.at("/streamSettings/externalProxy")
+                    .valueStream()
+                    .filter(JsonNode::isObject)
+                    .toList()) {
+                hosts.add(new PanelHost(
+                        proxy.path("dest").asString("").toLowerCase(Locale.ROOT),
+                        name.apply(proxy.path("remark").asString("")),
+                        PanelHost.rank(place, hosts.size()),
+                        Json.tree(proxy).without(List.of("dest", "remark"))));
+            }
+        }
+        return hosts.isEmpty() ? List.of(new PanelHost("", name(row), PanelHost.rank(place, 0), Json.object())) : hosts;
     }
 
     private void readClients(SourceRow row, PanelInbound inbound) {

@@ -52,7 +52,7 @@ final class PanelImportCommand implements Runnable {
             names = "--node",
             paramLabel = "NODE",
             description =
-                    "Worker that gets the inbounds. Repeatable. Defaults to those of the last import, or the only one.")
+                    "Worker that gets the inbounds. NODE=ADDRESS also gives it the panel's hosts at that address. Repeatable. Defaults to those of the last import, or the only one.")
     List<String> nodes = new ArrayList<>();
 
     @Option(names = "--inbound", paramLabel = "TAG", description = "Put only this inbound on the workers. Repeatable.")
