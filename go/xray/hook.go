@@ -38,6 +38,7 @@ func (d *checkedDispatcher) DispatchLink(
 	if !to.IsValid() {
 		return errors.New("invalid destination")
 	}
+	identifyHysteriaUser(ctx)
 	routeByServerName(ctx, link, to)
 	return d.DefaultDispatcher.DispatchLink(withNameFallback(ctx, to), to, link)
 }
@@ -66,6 +67,7 @@ func newTrackedInstance(config *core.Config, report func(event)) (*core.Instance
 		accounts: newAccounts(instance.GetFeature(inbound.ManagerType()).(inbound.Manager)),
 		report:   report,
 		clients:  map[clientID]*client{},
+		tunnels:  map[tunnel]clientID{},
 	}
 	return instance, t, instance.GetFeature(routing.DispatcherType()).(*checkedDispatcher).Init(
 		&dispatcher.Config{},

@@ -31,6 +31,7 @@ type client struct {
 	activity    activity
 	connections map[*connection]struct{}
 	expiry      *time.Timer // runs while there is no connection
+	tunnels     []tunnel    // its latest QUIC connections
 }
 
 // connection is a TCP connection, a multiplexed stream or a UDP session.
@@ -50,6 +51,7 @@ type tracker struct {
 
 	mutex   sync.Mutex
 	clients map[clientID]*client
+	tunnels map[tunnel]clientID
 }
 
 // serve passes a connection to its outbound, and returns when it has ended.
@@ -90,12 +92,22 @@ func (t *tracker) serve(ctx context.Context, link *transport.Link, handler outbo
 func (t *tracker) add(c *connection) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
+	carrier := tunnelOf(c.socket)
+	first, known := t.tunnels[carrier]
+	if known {
+		c.client = first
+	}
 	owner := t.clients[c.client]
 	if owner == nil {
 		owner = &client{connections: map[*connection]struct{}{}}
 		t.clients[c.client] = owner
 	} else if owner.expiry != nil {
 		owner.expiry.Stop()
+	}
+	if carrier != nil && !known {
+		t.tunnels[carrier] = c.client
+		owner.tunnels = append(owner.tunnels, carrier)
+		t.trimTunnels(owner, maxTunnels)
 	}
 	owner.connections[c] = struct{}{}
 	owner.activity.note()
@@ -117,7 +129,14 @@ func (t *tracker) forget(id clientID) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	if owner := t.clients[id]; owner != nil && len(owner.connections) == 0 {
+		t.trimTunnels(owner, 0)
 		delete(t.clients, id)
+	}
+}
+
+func (t *tracker) trimTunnels(owner *client, kept int) {
+	for ; len(owner.tunnels) > kept; owner.tunnels = owner.tunnels[1:] {
+		delete(t.tunnels, owner.tunnels[0])
 	}
 }
 

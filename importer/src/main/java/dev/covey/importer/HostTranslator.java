@@ -57,7 +57,8 @@ final class HostTranslator {
         var stream = new SourceSettings(inbound.xray().path("streamSettings"));
         noteOtherPath(stream.take("\\w+Settings\\.path"));
         stream.takeAll(TRANSLATED);
-        stream.dropDefaults("tlsSettings\\.(minVersion=1.2|maxVersion=1.3)");
+        stream.dropDefaults(
+                "tlsSettings\\.(minVersion=1.2|maxVersion=1.3)|hysteriaSettings\\.(version=2|udpIdleTimeout=60)");
         httpHost = stream.take("\\w+Settings\\.(host|authority|headers\\.[Hh]ost)");
         options = new OptionTranslator(stack, ConnectionOptions.DEFAULT, notes).ofInbound(stream);
         stream.rest("the inbound").ifPresent(notes::add);

@@ -79,15 +79,26 @@ final class InboundTranslator {
 
     private Optional<String> missingFeature() {
         Map<String, Boolean> uses = new LinkedHashMap<>();
-        uses.put("the protocol " + inbound.protocol(), !inbound.protocol().matches("vless|vmess|trojan|shadowsocks"));
-        uses.put("the transport " + inbound.network(), !inbound.network().matches("tcp|ws|grpc|xhttp|httpupgrade"));
+        uses.put(
+                "the protocol " + inbound.protocol(),
+                !inbound.protocol().matches("vless|vmess|trojan|shadowsocks|hysteria"));
+        uses.put(
+                "the transport " + inbound.network(),
+                !inbound.network().matches("tcp|ws|grpc|xhttp|httpupgrade|hysteria"));
         uses.put("the security " + inbound.security(), !inbound.security().matches("none|tls|reality"));
         uses.put("inbounds on a Unix socket or on several ports", !port().matches("[1-9]\\d{0,4}"));
         uses.put(
                 "TCP with a fake HTTP header",
                 transport.at("/header/type").asString("").equals("http"));
         uses.put("VLESS encryption", !inbound.setting("decryption").matches("|none"));
-        uses.put("masked streams (finalmask)", !stream.at("/finalmask/tcp").isEmpty());
+        uses.put(
+                "masked streams (finalmask)",
+                !stream.at("/finalmask/tcp").isEmpty()
+                        || (inbound.network().equals("hysteria")
+                                && !stream.at("/finalmask/udp")
+                                        .findValuesAsString("type")
+                                        .toString()
+                                        .matches("\\[(salamander)?]")));
         uses.put(
                 "Reality with ML-DSA",
                 inbound.security().equals("reality") && !reality("mldsa65Seed").isEmpty());
@@ -102,13 +113,13 @@ final class InboundTranslator {
 
     private ObjectNode stackFields() {
         String path = switch (inbound.network()) {
-            case "tcp" -> "";
+            case "tcp", "hysteria" -> "";
             case "grpc" -> transport.path("serviceName").asString("");
             default -> "/" + transport.path("path").asString("").replaceAll("^/|\\?.*", "");
         };
         return Json.object()
-                .put("protocol", inbound.protocol())
-                .put("transport", inbound.network())
+                .put("protocol", inbound.protocol().replace("hysteria", "hysteria2"))
+                .put("transport", inbound.network().replace("hysteria", "quic"))
                 .put("security", inbound.security())
                 .put("path", path)
                 .put("cipher", inbound.cipher(""));

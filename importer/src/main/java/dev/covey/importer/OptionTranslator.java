@@ -4,6 +4,7 @@ import dev.covey.importer.panel.ImportNote;
 import dev.covey.importer.panel.SourceSettings;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
 import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.XhttpSetting;
@@ -34,6 +35,11 @@ final class OptionTranslator {
                 stream.take("(tls|reality)Settings\\.(settings\\.)?fingerprint"),
                 ConnectionOptions::withFingerprint);
         setAlpn(stream.take("tlsSettings\\.alpn"));
+        set(
+                "finalmask",
+                stream.take("finalmask\\.udp"),
+                (old, mask) -> old.withSalamander(
+                        Json.readTree(Json.utf8(mask)).at("/settings/password").asString("")));
         String xhttp = "(x|split)httpSettings\\.";
         set("mode", stream.take(xhttp + "mode"), ConnectionOptions::withXhttpMode);
         // If there is an object "extra", Xray ignores the settings beside it.

@@ -251,10 +251,10 @@ final class PanelImportTest {
     }
 
     @Test
-    void thePlanFlagsMergedClientsAndLostInbounds() {
+    void thePlanFlagsMergedClientsAndHasHysteria() {
         assertThat(ImportReportText.lines(cluster.plan(XUI_2, XUI_2.database())))
                 .anyMatch(line -> line.contains("4 users: Several clients share a subId"));
-        assertThat(changes(cluster.plan(XUI_3, XUI_3.database()).inbounds())).contains("SKIPPED Hysteria2");
+        assertThat(changes(cluster.plan(XUI_3, XUI_3.database()).inbounds())).contains("NEW Hysteria2");
     }
 
     private static List<String> stranded(ImportReport report) {

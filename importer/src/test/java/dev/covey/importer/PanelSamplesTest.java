@@ -121,7 +121,6 @@ final class PanelSamplesTest {
                 .findFirst()
                 .orElseThrow();
         List<Map<String, String>> theirs = user.path("links").findValuesAsString("link").stream()
-                .filter(link -> !link.startsWith("hysteria"))
                 .map(ServerLine::parameters)
                 .toList();
         assertThat(cluster.lines(
@@ -184,8 +183,7 @@ final class PanelSamplesTest {
                 .hasSize(name.equals("two_devices") ? 2 : 0);
         Set<Integer> served = user.path("links")
                 .valueStream()
-                .filter(link -> !link.path("protocol").asString().startsWith("hysteria")
-                        && link.path("connects").asBoolean(true))
+                .filter(link -> link.path("connects").asBoolean(true))
                 .map(link -> link.path("port").asInt())
                 .filter(port -> port > 1)
                 .collect(Collectors.toSet());

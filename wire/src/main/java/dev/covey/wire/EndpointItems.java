@@ -50,6 +50,7 @@ public final class EndpointItems {
                 .setXhttpMode(options.xhttpMode())
                 .setXhttpPadding(options.xhttpPadding())
                 .addAllXhttpExtra(options.xhttpExtra())
+                .setSalamander(options.salamander())
                 .build();
     }
 
@@ -64,7 +65,8 @@ public final class EndpointItems {
                         "",
                         item.getXhttpMode(),
                         item.getXhttpPadding(),
-                        item.getXhttpExtraList());
+                        item.getXhttpExtraList(),
+                        item.getSalamander());
     }
 
     /** Reads a protocol and transport; the empty message stands for the default. */

@@ -2,6 +2,7 @@ package dev.covey.wire;
 
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnAccount;
@@ -23,12 +24,13 @@ public final class XrayOutbound {
 
     /** Returns the outbound, without a tag. */
     public static ObjectNode of(InboundEndpoint to, VpnAccount account) {
-        ObjectNode outbound =
-                Json.object().put("protocol", EnumNames.of(to.stack().protocol()));
+        ObjectNode outbound = Json.object().put("protocol", protocol(to.stack()));
         ObjectNode settings = outbound.putObject("settings");
         switch (to.stack().protocol()) {
             case VLESS -> user(settings, to, account).put("encryption", "none").put("flow", account.flow());
             case VMESS -> user(settings, to, account).put("security", "auto");
+            case HYSTERIA2 ->
+                settings.put("version", 2).put("address", to.host()).put("port", to.port());
             case TROJAN -> server(settings, "servers", to).put("password", account.secret());
             case SHADOWSOCKS ->
                 server(settings, "servers", to).put("method", account.cipher()).put("password", to.password(account));
@@ -51,6 +53,9 @@ public final class XrayOutbound {
             stream.withObjectProperty("xhttpSettings")
                     .put("mode", to.options().xhttpMode())
                     .set("extra", xhttp(to.options().xhttpForClient()));
+        } else if (to.stack().transport() == ProtocolStack.Transport.QUIC) {
+            stream.withObjectProperty("hysteriaSettings").put("auth", account.secret());
+            addSalamander(stream, to.options());
         } else if (to.options().multiplex() > 0) {
             // By default, a multiplexing client refuses QUIC.
             outbound.putObject("mux")
@@ -59,6 +64,22 @@ public final class XrayOutbound {
                     .put("xudpProxyUDP443", "skip");
         }
         return outbound.set("streamSettings", stream);
+    }
+
+    /** Returns Xray's name for a protocol. */
+    public static String protocol(ProtocolStack stack) {
+        return stack.protocol() == ProtocolStack.Protocol.HYSTERIA2 ? "hysteria" : EnumNames.of(stack.protocol());
+    }
+
+    /** Adds the obfuscation of Hysteria2, if there is any, to the stream settings of either end. */
+    public static void addSalamander(ObjectNode stream, ConnectionOptions options) {
+        if (!options.salamander().isEmpty()) {
+            stream.withArray("/finalmask/udp")
+                    .addObject()
+                    .put("type", "salamander")
+                    .putObject("settings")
+                    .put("password", options.salamander());
+        }
     }
 
     /** Returns settings of XHTTP as the object that Xray reads. */
@@ -82,6 +103,8 @@ public final class XrayOutbound {
         ObjectNode stream = Json.object().put("network", network);
         switch (stack.transport()) {
             case TCP -> {}
+            case QUIC ->
+                stream.put("network", "hysteria").putObject("hysteriaSettings").put("version", 2);
             case GRPC ->
                 stream.putObject("grpcSettings")
                         .put("serviceName", stack.path())

@@ -63,8 +63,7 @@ final class MarzbanReader {
             for (PanelInbound inbound : inbounds) {
                 if (inbound.protocol().equalsIgnoreCase(proxy.text("type")) && !denied.contains(inbound.id())) {
                     secrets.add(inbound.secret(
-                            settings.path(inbound.takesUuid() ? "id" : "password")
-                                    .asString(""),
+                            settings.path(inbound.secretField()).asString(""),
                             settings.path("flow").asString(""),
                             settings.path("method").asString("chacha20-ietf-poly1305")));
                 }

@@ -62,6 +62,15 @@ public record PanelInbound(String id, String name, JsonNode xray, List<PanelHost
         return cipher.isEmpty() ? "chacha20-ietf-poly1305" : cipher.replaceFirst("^(x?chacha20)-poly", "$1-ietf-poly");
     }
 
+    /** Returns the field of a client's settings that holds the secret. */
+    String secretField() {
+        return switch (protocol()) {
+            case "vless", "vmess" -> "id";
+            case "hysteria" -> "auth";
+            default -> "password";
+        };
+    }
+
     boolean takesUuid() {
         return protocol().equals("vless") || protocol().equals("vmess");
     }

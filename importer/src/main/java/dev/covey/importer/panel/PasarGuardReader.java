@@ -139,7 +139,7 @@ final class PasarGuardReader {
 
     /** Older versions keep the flow with the user, and newer ones with the inbound. */
     private static PanelUser.Secret secret(PanelInbound inbound, JsonNode settings) {
-        String value = settings.path(inbound.takesUuid() ? "id" : "password").asString("");
+        String value = settings.path(inbound.secretField()).asString("");
         String flow = inbound.setting("flow").isEmpty() ? settings.path("flow").asString("") : inbound.setting("flow");
         return inbound.secret(
                 inbound.isShadowsocks2022()

@@ -43,7 +43,7 @@ final class XuiClient {
     void add(SourceRow row, PanelInbound inbound, JsonNode login) {
         if (row.flag("enable")) {
             secrets.add(inbound.secret(
-                    login.path(inbound.takesUuid() ? "id" : "password").asString(""),
+                    login.path(inbound.secretField()).asString(""),
                     row.flag("disable_flow") ? "" : login.path("flow").asString(""),
                     login.path("method").asString("")));
         }

@@ -77,6 +77,7 @@ public record VpnPorts() implements FirewallSource, PublicPorts {
     public Stream<OpenPort> ports(Resources resources) {
         return Stream.concat(
                 resources.list(VpnKinds.INBOUND).stream()
+                        .filter(inbound -> inbound.spec().settings().stack().usesTcpPort())
                         .map(inbound -> new OpenPort(
                                 inbound.spec().node(), inbound.spec().port(), "", false)),
                 resources.list(CoreKinds.NODE).stream()

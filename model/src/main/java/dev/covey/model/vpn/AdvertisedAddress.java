@@ -90,7 +90,8 @@ public record AdvertisedAddress(
                 overrides.getOrDefault("fragment", options.fragment()),
                 overrides.getOrDefault("xhttpMode", options.xhttpMode()),
                 options.xhttpPadding(),
-                options.xhttpExtra());
+                options.xhttpExtra(),
+                options.salamander());
     }
 
     /** Returns how apps list this address, or refuses an invalid override with a problem. */

@@ -22,6 +22,8 @@ import java.util.Set;
  * @param xhttpPadding The bytes that pad each XHTTP request, such as 200-2000; empty for 100-1000.
  * @param xhttpExtra Further XHTTP settings under Xray's names, such as sessionPlacement=header or
  *     xmux.maxConnections=2.
+ * @param salamander The key with which Hysteria2 disguises its packets as random data; empty to look like HTTP/3. All
+ *     its users get the key.
  */
 @Copyable
 public record ConnectionOptions(
@@ -44,7 +46,10 @@ public record ConnectionOptions(
         String xhttpPadding,
 
         @SinceLevel(2) @Setting(byDefault = "[]", label = "NAME=VALUE", itemsHaveCommas = true)
-        List<String> xhttpExtra)
+        List<String> xhttpExtra,
+
+        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "KEY")
+        String salamander)
         implements ConnectionOptionsBuilder.With {
     /** Xray's limit for the connections in one tunnel. */
     public static final int MAX_MULTIPLEX = 128;
@@ -58,7 +63,7 @@ public record ConnectionOptions(
 
     /** The options of an inbound for which none are set. */
     public static final ConnectionOptions DEFAULT =
-            new ConnectionOptions("chrome", List.of(), 0, "", "auto", "", List.of());
+            new ConnectionOptions("chrome", List.of(), 0, "", "auto", "", List.of(), "");
 
     public ConnectionOptions {
         FieldChecks.that(
@@ -82,6 +87,7 @@ public record ConnectionOptions(
         }
         xhttpExtra = List.copyOf(xhttpExtra);
         XhttpSetting.check(xhttpExtra, xhttpMode, multiplex);
+        FieldChecks.require(salamander.matches("|[ -~]{4,128}"), "salamander", "must have 4 to 128 ASCII characters.");
     }
 
     /** Refuses, with a problem, the options that have no effect on this protocol and transport or that break it. */
@@ -100,9 +106,9 @@ public record ConnectionOptions(
                 "multiplex",
                 "cannot be used with VLESS over TCP, because its flow Vision forbids that. Use the transport grpc or xhttp.");
         FieldChecks.require(
-                multiplex == 0 || stack.protocol() != ProtocolStack.Protocol.SHADOWSOCKS,
-                "multiplex",
-                "cannot be used with Shadowsocks.");
+                multiplex == 0 || !stack.usesUdpPort(), "multiplex", "cannot be used with Shadowsocks or Hysteria2.");
+        FieldChecks.require(fragment.isEmpty() || stack.usesTcpPort(), "fragment", "cannot be used with Hysteria2.");
+        FieldChecks.require(salamander.isEmpty() || !stack.usesTcpPort(), "salamander", "is only for Hysteria2.");
         if (!alpn.isEmpty()) {
             checkAlpn(stack);
         }
@@ -129,6 +135,7 @@ public record ConnectionOptions(
             case WS, HTTPUPGRADE ->
                 FieldChecks.require(alpn.equals(List.of("http/1.1")), "alpn", "must be http/1.1 for this transport.");
             case GRPC -> FieldChecks.require(alpn.contains("h2"), "alpn", "must include h2 for gRPC.");
+            case QUIC -> FieldChecks.require(usesQuic(), "alpn", "must be h3 for Hysteria2.");
             case TCP -> FieldChecks.require(!usesQuic(), "alpn", "must include h2 or http/1.1.");
             case XHTTP ->
                 FieldChecks.require(
@@ -136,7 +143,7 @@ public record ConnectionOptions(
         }
     }
 
-    /** Whether apps connect with HTTP/3, which only a CDN serves. */
+    /** Whether apps connect with HTTP/3. */
     boolean usesQuic() {
         return alpn.equals(List.of("h3"));
     }
@@ -176,7 +183,8 @@ public record ConnectionOptions(
 
     /** Returns whether a listener with these options serves the apps that still have the earlier options. */
     public boolean serves(ConnectionOptions earlier) {
-        return acceptedPadding().union(earlier.acceptedPadding()).equals(acceptedPadding())
+        return salamander.equals(earlier.salamander)
+                && acceptedPadding().union(earlier.acceptedPadding()).equals(acceptedPadding())
                 && Set.copyOf(withXhttpPadding("").xhttpForServer())
                         .equals(Set.copyOf(earlier.withXhttpPadding("").xhttpForServer()));
     }

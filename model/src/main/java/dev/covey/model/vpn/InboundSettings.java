@@ -18,8 +18,7 @@ import java.util.Set;
  *
  * @param node Its worker.
  * @param route Its route; empty for none.
- * @param port The TCP port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share
- *     one.
+ * @param port The port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share one.
  * @param advertise Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME,
  *     host=NAME and security=tls as in a URL. Further parameters, such as displayName or fingerprint, override those
  *     settings for one address.
@@ -165,7 +164,7 @@ public record InboundSettings(
             FieldChecks.require(
                     !address.tls() || !(reality || stack.usesUdpPort()),
                     "advertise",
-                    "cannot add TLS to Reality or Shadowsocks.");
+                    "cannot add TLS to Reality, Shadowsocks or Hysteria2.");
             FieldChecks.require(
                     !reality || address.serverName().isEmpty() || names.contains(address.serverName()),
                     "advertise",
@@ -178,7 +177,9 @@ public record InboundSettings(
         if (addresses.isEmpty()) {
             options.checkFits(stack);
             FieldChecks.require(
-                    !options.usesQuic(), "alpn", "can be h3 alone only for the advertised address of a CDN.");
+                    !options.usesQuic() || !stack.usesTcpPort(),
+                    "alpn",
+                    "can be h3 alone only for the advertised address of a CDN.");
         }
         // Probes use the inbound's own fingerprint, even if every address overrides it.
         if (stack.security() == ProtocolStack.Security.REALITY) {

@@ -75,7 +75,7 @@ public record InboundSpec(
         return settings.route();
     }
 
-    /** The TCP port that it listens on. */
+    /** The port that it listens on. */
     public int port() {
         return settings.port();
     }
@@ -113,7 +113,9 @@ public record InboundSpec(
     /** The TCP port that it takes on each of its workers, by node id, from the entry to the exit. */
     public SequencedMap<String, Integer> portsByNode() {
         SequencedMap<String, Integer> ports = new LinkedHashMap<>();
-        ports.put(node(), port());
+        if (settings.stack().usesTcpPort()) {
+            ports.put(node(), port());
+        }
         hops.forEach(hop -> ports.put(hop.node(), hop.port()));
         return ports;
     }
@@ -139,7 +141,9 @@ public record InboundSpec(
                                 .anyMatch(other -> other.node().equals(node())
                                         && other.settings.site().ownSite()));
         List<Claim> claims = new ArrayList<>();
-        claims.add(owner.port(node(), port(), sharesSites ? ClaimUse.SITE_INBOUND : ClaimUse.INBOUND));
+        if (settings.stack().usesTcpPort()) {
+            claims.add(owner.port(node(), port(), sharesSites ? ClaimUse.SITE_INBOUND : ClaimUse.INBOUND));
+        }
         if (settings.stack().usesUdpPort()) {
             claims.add(owner.udpPort(node(), port(), ClaimUse.INBOUND));
         }

@@ -2,6 +2,8 @@ package dev.covey.model.vpn;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
+import dev.covey.model.json.EnumNames;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -14,14 +16,16 @@ import java.util.regex.Pattern;
  * core cannot serve, or would serve in the clear.
  *
  * @param protocol Its protocol. VMess is legacy.
- * @param transport What carries the protocol; ws is WebSocket.
+ * @param transport What carries the protocol; ws is WebSocket. The default is quic for Hysteria2, otherwise tcp.
  * @param security Its encryption. The default is none for Shadowsocks, reality for VLESS where possible, otherwise tls.
  * @param path The HTTP path, or the name of the gRPC service. The default is hard to guess.
  * @param cipher The cipher of Shadowsocks. The default is 2022-blake3-aes-128-gcm; those without 2022 are legacy.
  */
 public record ProtocolStack(
         @Setting(fixed = true, byDefault = "\"vless\"") Protocol protocol,
-        @Setting(fixed = true, byDefault = "\"tcp\"") Transport transport,
+
+        @Setting(fixed = true, computed = true, byDefault = "\"tcp\"")
+        Transport transport,
 
         @Setting(fixed = true, computed = true, byDefault = "\"reality\"")
         Security security,
@@ -51,7 +55,9 @@ public record ProtocolStack(
         VLESS,
         TROJAN,
         SHADOWSOCKS,
-        VMESS
+        VMESS,
+        @SinceLevel(2)
+        HYSTERIA2
     }
 
     /** What carries the protocol. */
@@ -60,7 +66,9 @@ public record ProtocolStack(
         XHTTP,
         GRPC,
         WS,
-        HTTPUPGRADE;
+        HTTPUPGRADE,
+        @SinceLevel(2)
+        QUIC;
 
         /** Whether a connection starts as an HTTP/1.1 request for the path. */
         public boolean upgrades() {
@@ -69,7 +77,11 @@ public record ProtocolStack(
 
         /** The application protocols that both ends offer in TLS. */
         public List<String> alpn() {
-            return upgrades() ? List.of("http/1.1") : List.of("h2", "http/1.1");
+            return switch (this) {
+                case WS, HTTPUPGRADE -> List.of("http/1.1");
+                case TCP, XHTTP, GRPC -> List.of("h2", "http/1.1");
+                case QUIC -> List.of("h3");
+            };
         }
     }
 
@@ -81,6 +93,12 @@ public record ProtocolStack(
     }
 
     public ProtocolStack {
+        FieldChecks.require(
+                (protocol == Protocol.HYSTERIA2) == (transport == Transport.QUIC),
+                "transport",
+                "must be quic for Hysteria2, and for no other protocol.");
+        FieldChecks.require(
+                protocol != Protocol.HYSTERIA2 || security == Security.TLS, "security", "must be tls for Hysteria2.");
         if (protocol == Protocol.SHADOWSOCKS) {
             FieldChecks.require(transport == Transport.TCP, "transport", "must be tcp for Shadowsocks.");
             FieldChecks.require(security == Security.NONE, "security", "must be none for Shadowsocks.");
@@ -97,7 +115,9 @@ public record ProtocolStack(
                 "security",
                 "can be reality only for VLESS and Trojan over tcp, xhttp or grpc.");
         switch (transport) {
-            case TCP -> FieldChecks.require(path.isEmpty(), "path", "cannot be set for the transport tcp.");
+            case TCP, QUIC ->
+                FieldChecks.require(
+                        path.isEmpty(), "path", "cannot be set for the transport " + EnumNames.of(transport) + ".");
             case GRPC ->
                 FieldChecks.that(path.matches("[\\w.~-]{0,200}"), "path", "a gRPC service name without slashes", path);
             case XHTTP, WS, HTTPUPGRADE ->
@@ -113,12 +133,17 @@ public record ProtocolStack(
 
     /** Whether it exists only for the sake of imported users. */
     public boolean legacy() {
-        return protocol == Protocol.VMESS || (usesUdpPort() && keyBytes() == 0);
+        return protocol == Protocol.VMESS || (protocol == Protocol.SHADOWSOCKS && keyBytes() == 0);
     }
 
-    /** Whether the inbound listens on UDP too. The other protocols and transports carry UDP inside TCP. */
+    /** Whether the inbound listens on UDP. The other protocols and transports carry UDP inside TCP. */
     public boolean usesUdpPort() {
-        return protocol == Protocol.SHADOWSOCKS;
+        return protocol == Protocol.SHADOWSOCKS || transport == Transport.QUIC;
+    }
+
+    /** Whether the inbound listens on TCP. */
+    public boolean usesTcpPort() {
+        return transport != Transport.QUIC;
     }
 
     /** Whether it is this protocol directly over TCP. */
@@ -139,12 +164,12 @@ public record ProtocolStack(
     /** Whether the core can take the account. A wrong one could break the inbound for all its users. */
     public boolean accepts(VpnAccount account) {
         boolean flowFits = account.flow().isEmpty() || account.flow().equals(flow());
-        boolean cipherFits = (usesUdpPort() && legacy())
+        boolean cipherFits = (protocol == Protocol.SHADOWSOCKS && legacy())
                 ? CIPHERS.contains(account.cipher()) && !account.cipher().startsWith("2022")
                 : account.cipher().equals(cipher);
         boolean secretFits = switch (protocol) {
             case VLESS, VMESS -> UUID_FORM.matcher(account.secret()).matches();
-            case TROJAN, SHADOWSOCKS ->
+            case TROJAN, SHADOWSOCKS, HYSTERIA2 ->
                 keyBytes() > 0
                         ? acceptsKey(account.secret())
                         : !account.secret().isEmpty();
@@ -194,10 +219,11 @@ public record ProtocolStack(
             case VLESS -> "VLESS";
             case TROJAN -> "Trojan";
             case VMESS -> "VMess";
+            case HYSTERIA2 -> "Hysteria2";
             case SHADOWSOCKS -> legacy() ? "Shadowsocks" : "Shadowsocks 2022";
         };
         String second = switch (transport) {
-            case TCP -> "";
+            case TCP, QUIC -> "";
             case XHTTP -> " + XHTTP";
             case GRPC -> " + gRPC";
             case WS -> " + WebSocket";
@@ -205,7 +231,7 @@ public record ProtocolStack(
         };
         String third = switch (security) {
             case REALITY -> " + Reality";
-            case TLS -> " + TLS";
+            case TLS -> usesTcpPort() ? " + TLS" : "";
             case NONE -> "";
         };
         return first + second + third + (legacy() ? " (legacy)" : "");

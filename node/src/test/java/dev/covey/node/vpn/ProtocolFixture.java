@@ -116,6 +116,8 @@ final class ProtocolFixture implements AutoCloseable {
                                 "xPaddingObfsMode=true",
                                 "xPaddingKey=pad",
                                 "uplinkHTTPMethod=PUT")));
+        add("hysteria", shared, "hysteria2 quic tls c.test");
+        add("hysteria-masked", VpnApp.freePort(), "hysteria2 quic tls c.test", Map.of("salamander", "a key"));
         add("vmess-ws", VpnApp.freePort(), "vmess ws none -");
         add("ss-128", VpnApp.freePort(), "shadowsocks tcp none 2022-blake3-aes-128-gcm");
         add("ss-256", VpnApp.freePort(), "shadowsocks tcp none 2022-blake3-aes-256-gcm");
@@ -150,7 +152,7 @@ final class ProtocolFixture implements AutoCloseable {
                         "security",
                         words.get(2),
                         "path",
-                        words.contains("tcp") ? "" : path,
+                        words.contains("tcp") || words.contains("quic") ? "" : path,
                         "cipher",
                         words.contains("shadowsocks") ? words.getLast() : "",
                         "masquerade",
@@ -222,9 +224,11 @@ final class ProtocolFixture implements AutoCloseable {
     /** Admits a user to an inbound, and returns the entry of the user's profile, named INBOUND/USER. */
     ProfileEntry admit(String inbound, long user) throws DriverException {
         driver.addUsers(inbound, Map.of(user, credential(user)));
+        // Xray shares one QUIC connection, and so one login, among all outbounds that name the same server.
+        String host = inbound.startsWith("hysteria") && user % 2 == 1 ? "localhost" : HOST;
         return new ProfileEntry.Server(
                 inbound + "/" + user,
-                InboundEndpoint.offered(HOST, Objects.requireNonNull(specs.get(inbound)))
+                InboundEndpoint.offered(host, Objects.requireNonNull(specs.get(inbound)))
                         .getFirst(),
                 credential(user));
     }

@@ -308,7 +308,12 @@ final class ProtocolsTest {
                     prober.start(request.build(), answer::complete);
                     assertThat(answer.get().getOutcomesMap())
                             .hasSameSizeAs(lab.specs)
-                            .allSatisfy((_, outcome) -> assertThat(outcome).isEqualTo(ProbeOutcome.PASSED));
+                            .allSatisfy((id, outcome) -> assertThat(outcome)
+                                    .as(id)
+                                    .isEqualTo(
+                                            credential.isEmpty() && id.equals("hysteria-masked")
+                                                    ? ProbeOutcome.NOT_PROBED
+                                                    : ProbeOutcome.PASSED));
                 });
             }
         }

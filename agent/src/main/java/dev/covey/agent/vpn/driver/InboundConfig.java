@@ -4,8 +4,8 @@ import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.ProtocolStack;
-import dev.covey.model.vpn.XhttpSetting;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.InboundItem;
@@ -28,7 +28,7 @@ import java.util.Optional;
  * @param certificate the chain in PEM; empty without TLS
  * @param placement where it listens, given the other inbounds on its port
  * @param importedUrls the server names on its port that belong to the imported subscription URLs that the node serves
- * @param xhttp the listener's further settings for XHTTP
+ * @param options the listener uses those for XHTTP and Hysteria2
  */
 public record InboundConfig(
         String id,
@@ -45,7 +45,7 @@ public record InboundConfig(
         String certificate,
         ListenerPlacement placement,
         Optional<LinkRelayItem> importedUrls,
-        List<XhttpSetting> xhttp) {
+        ConnectionOptions options) {
 
     private static final int FINGERPRINT_LENGTH = 16;
 
@@ -88,7 +88,7 @@ public record InboundConfig(
                 "",
                 ListenerPlacement.ALONE,
                 Optional.empty(),
-                List.of());
+                ConnectionOptions.DEFAULT);
     }
 
     public InboundConfig {
@@ -136,7 +136,7 @@ public record InboundConfig(
                 item.getCertificate(),
                 ListenerPlacement.ALONE,
                 Optional.of(item.getImportedUrls()).filter(_ -> item.hasImportedUrls()),
-                EndpointItems.options(item.getOptions()).xhttpForServer());
+                EndpointItems.options(item.getOptions()));
     }
 
     /** The masquerade site of an inbound with Reality. */
@@ -171,7 +171,7 @@ public record InboundConfig(
                 certificate,
                 other,
                 importedUrls,
-                xhttp);
+                options);
     }
 
     /** Returns a short hash of all settings of the core's listener. */
@@ -182,7 +182,10 @@ public record InboundConfig(
                 : List.of();
         List<Object> all = new ArrayList<>(List.of(stack, port, sniffing, placement, handshake));
         // Settings that 0.1.0 lacks count only where they are used, so that an upgrade replaces no other listener.
-        all.addAll(xhttp);
+        all.addAll(options.xhttpForServer());
+        if (!options.salamander().isEmpty()) {
+            all.add(options.salamander());
+        }
         if (relaysImportedUrls()) {
             all.add("xver");
         }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Arranges the inbounds that share a port (decision 64). The TLS server name selects a group of inbounds. The group's
@@ -89,10 +90,11 @@ public record PortLayout(int port, List<Group> groups) {
         return !groups.getFirst().address().isEmpty();
     }
 
-    /** Returns the layout of each port. */
+    /** Returns the layout of each TCP port. */
     public static List<PortLayout> of(Collection<InboundConfig> inbounds) {
         Map<Integer, Map<List<String>, List<InboundConfig>>> ports = new TreeMap<>();
         inbounds.stream()
+                .filter(each -> each.stack().usesTcpPort())
                 .sorted(Comparator.comparingInt(PortLayout::rank).thenComparing(InboundConfig::id))
                 .forEach(each -> ports.computeIfAbsent(each.port(), _ -> new LinkedHashMap<>())
                         .computeIfAbsent(each.serverNames(), _ -> new ArrayList<>())
@@ -104,9 +106,11 @@ public record PortLayout(int port, List<Group> groups) {
 
     /** Returns all inbounds of a worker, each with its placement. */
     public static List<InboundConfig> arrange(Collection<InboundConfig> inbounds) {
-        return of(inbounds).stream()
+        Stream<InboundConfig> overTcp = of(inbounds).stream()
                 .flatMap(layout -> layout.groups().stream())
-                .flatMap(group -> group.members().stream().map(member -> member.at(group.placement(member))))
+                .flatMap(group -> group.members().stream().map(member -> member.at(group.placement(member))));
+        return Stream.concat(
+                        overTcp, inbounds.stream().filter(each -> !each.stack().usesTcpPort()))
                 .toList();
     }
 

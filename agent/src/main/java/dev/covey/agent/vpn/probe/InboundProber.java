@@ -138,12 +138,22 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
 
     private ProbeOutcome check(ProbeTarget target) {
         InboundEndpoint to = ProbeClientConfig.endpoint(target);
-        if (to.stack().security() == ProtocolStack.Security.NONE
-                ? acceptsConnections(to)
-                : MasqueradeCheck.answersThrough(to.host(), to.port(), to.serverName(), ids)) {
+        if (!to.options().salamander().isEmpty()) {
+            return ProbeOutcome.NOT_PROBED; // it answers only a real client
+        }
+        if (answers(to)) {
             return ProbeOutcome.PASSED;
         }
         return hasRoute(target) ? ProbeOutcome.FAILED : ProbeOutcome.NOT_PROBED;
+    }
+
+    private boolean answers(InboundEndpoint to) {
+        if (!to.stack().usesTcpPort()) {
+            return QuicCheck.answers(to.host(), to.port());
+        }
+        return to.stack().security() == ProtocolStack.Security.NONE
+                ? acceptsConnections(to)
+                : MasqueradeCheck.answersThrough(to.host(), to.port(), to.serverName(), ids);
     }
 
     /** Without TLS, an inbound sends nothing to an unauthenticated client. */

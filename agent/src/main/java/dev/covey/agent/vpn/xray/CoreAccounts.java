@@ -8,9 +8,9 @@ import dev.covey.agent.vpn.xray.v1.InitialUsers;
 import dev.covey.agent.vpn.xray.v1.SecretAccount;
 import dev.covey.agent.vpn.xray.v1.TypedMessage;
 import dev.covey.agent.vpn.xray.v1.User;
-import dev.covey.model.json.EnumNames;
 import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnAccount;
+import dev.covey.wire.XrayOutbound;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +47,12 @@ record CoreAccounts(ProtocolStack stack) {
                         .setSecret(account.secret())
                         .setCipherType(Math.max(0, CIPHER_TYPES.indexOf(account.cipher())))
                         .build();
-        String type =
-                "xray.proxy." + EnumNames.of(stack.protocol()) + (stack.keyBytes() > 0 ? "_2022" : "") + ".Account";
+        String suffix = switch (stack.protocol()) {
+            case HYSTERIA2 -> ".account";
+            case SHADOWSOCKS -> stack.legacy() ? "" : "_2022";
+            case VLESS, VMESS, TROJAN -> "";
+        };
+        String type = "xray.proxy." + XrayOutbound.protocol(stack) + suffix + ".Account";
         return User.newBuilder()
                 .setEmail(Long.toString(number))
                 .setAccount(TypedMessage.newBuilder().setType(type).setValue(message.toByteString()))

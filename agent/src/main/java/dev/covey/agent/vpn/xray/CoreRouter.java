@@ -70,6 +70,7 @@ final class CoreRouter {
     private List<Map<String, Object>> fronts(CoreApi api) throws DriverException {
         List<Integer> ours = api.tags().stream()
                 .flatMap(tag -> CoreTag.parse(tag).stream())
+                .filter(tag -> tag.stack().usesTcpPort())
                 .map(CoreTag::port)
                 .toList();
         List<Map<String, Object>> fronts = new ArrayList<>();

@@ -72,8 +72,10 @@ final class ListenerConfig {
                 Json.tree(Map.of(
                         "acceptProxyProtocol", !place.address().isEmpty(), "trustedXForwardedFor", NEVER_TRUSTED)));
         if (stack.transport() == ProtocolStack.Transport.XHTTP) {
-            stream.withObjectProperty("xhttpSettings").setAll(XrayOutbound.xhttp(inbound.xhttp()));
+            stream.withObjectProperty("xhttpSettings")
+                    .setAll(XrayOutbound.xhttp(inbound.options().xhttpForServer()));
         }
+        XrayOutbound.addSalamander(stream, inbound.options());
         switch (security) {
             case REALITY -> stream.set("realitySettings", Json.tree(reality(inbound, target)));
             case TLS -> stream.set("tlsSettings", Json.tree(tls(inbound, stack)));
@@ -90,7 +92,7 @@ final class ListenerConfig {
                 "port",
                 inbound.port(),
                 "protocol",
-                EnumNames.of(stack.protocol()),
+                XrayOutbound.protocol(stack),
                 "settings",
                 Map.of("decryption", "none", "clients", List.of(), "fallbacks", fallbacks),
                 "streamSettings",

@@ -277,14 +277,16 @@ public final class XrayDriver implements VpnDriver {
     // The core uses SO_REUSEPORT, so two processes could listen on one port unnoticed.
     private void checkPort(CoreApi api, InboundConfig inbound) throws DriverException {
         int port = inbound.port();
-        if (openTags().anyMatch(tag -> tag.port() == port)
-                || api.tags().stream().anyMatch(tag -> PortFronts.holds(tag, port))) {
-            return;
-        }
+        List<ProtocolStack> open =
+                openTags().filter(tag -> tag.port() == port).map(CoreTag::stack).toList();
+        boolean hasTcp = open.stream().anyMatch(ProtocolStack::usesTcpPort)
+                || api.tags().stream().anyMatch(tag -> PortFronts.holds(tag, port));
         try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(port));
-            if (inbound.stack().usesUdpPort()) {
+            if (inbound.stack().usesTcpPort() && !hasTcp) {
+                probe.setReuseAddress(true);
+                probe.bind(new InetSocketAddress(port));
+            }
+            if (inbound.stack().usesUdpPort() && open.stream().noneMatch(ProtocolStack::usesUdpPort)) {
                 new DatagramSocket(port).close();
             }
         } catch (IOException e) {

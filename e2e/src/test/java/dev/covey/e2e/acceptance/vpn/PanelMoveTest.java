@@ -237,12 +237,11 @@ final class PanelMoveTest {
                 sample, accepted.size(), refused.size(), fetched.size());
     }
 
-    /** Leaves out Hysteria2, which cannot come, and the lines that are only messages. */
+    /** Leaves out the lines that are only messages. */
     private static Stream<JsonNode> lines(JsonNode user) {
         return user.path("links")
                 .valueStream()
-                .filter(link -> !link.path("protocol").asString().startsWith("hysteria")
-                        && link.path("address").asString().matches("(vpn|fi|cdn)\\..*"));
+                .filter(link -> link.path("address").asString().matches("(vpn|fi|cdn)\\..*"));
     }
 
     private static JsonNode userWithAllInbounds(String sample) throws IOException {

@@ -46,7 +46,15 @@ final class ShareLinkClient implements AutoCloseable {
                     .put("tag", "in" + i)
                     .put("protocol", "socks")
                     .put("port", FIRST_PORT + i);
-            config.withArray("/outbounds").add(outbound(fields(lines.get(i))).put("tag", "out" + i));
+            ObjectNode fields = fields(lines.get(i));
+            if (lines.get(i).startsWith("hysteria2")) {
+                // Xray shares one QUIC connection, and so one login, among all outbounds that name the same server.
+                String alias = "line" + i + ".test";
+                host.run("echo $(getent hosts %s | cut -d' ' -f1) %s >>/etc/hosts"
+                        .formatted(fields.path("add").asString(), alias));
+                fields.put("add", alias);
+            }
+            config.withArray("/outbounds").add(outbound(fields).put("tag", "out" + i));
             config.withArray("/routing/rules")
                     .addObject()
                     .put("inboundTag", "in" + i)
@@ -108,6 +116,9 @@ final class ShareLinkClient implements AutoCloseable {
             String[] parts = (login.contains(":") ? login : base64(login)).split(":", 2);
             fields.put("protocol", "shadowsocks").put("method", parts[0]).put("id", parts[1]);
         }
+        if (link.group(1).equals("hysteria2")) {
+            fields.put("protocol", "hysteria").put("type", "hysteria").put("security", "tls");
+        }
         return fields.put("net", fields.path("type").asString("tcp"))
                 .put("tls", fields.path("security").asString(""));
     }
@@ -122,11 +133,14 @@ final class ShareLinkClient implements AutoCloseable {
                 .put("password", field.apply("id"))
                 .put("method", field.apply("method"))
                 .put("flow", field.apply("flow"))
+                .put("version", 2)
                 .put("encryption", "none");
         ObjectNode stream = outbound.putObject("streamSettings")
                 .put("network", field.apply("net"))
                 .put("security", field.apply("tls"));
         stream.putObject(field.apply("net") + "Settings")
+                .put("version", 2)
+                .put("auth", field.apply("id"))
                 .put("path", field.apply("path"))
                 .put("host", field.apply("host"));
         stream.putObject(field.apply("tls") + "Settings")

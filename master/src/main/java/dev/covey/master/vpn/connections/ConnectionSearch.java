@@ -6,6 +6,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.InboundListener;
 import dev.covey.model.vpn.InboundSpec;
 import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.VpnKinds;
@@ -92,7 +93,10 @@ final class ConnectionSearch {
         }
         ResolveNames.Builder request =
                 ResolveNames.newBuilder().setAddress(question.getHosts(0)).addAllNames(bounded(names));
-        String exit = inbound.spec().portsByNode().sequencedKeySet().getLast();
+        String exit = InboundListener.of(inbound.id(), inbound.spec())
+                .getLast()
+                .spec()
+                .node();
         return ask(inbound, exit, NodeRequest.newBuilder().setResolveNames(request))
                 .map(report -> bounded(report.getNamesList()))
                 .orElse(List.of());

@@ -52,7 +52,9 @@ public final class CachedEntries {
                         Map.entry(
                                 "its certificate becomes self-signed",
                                 was.tls().selfSigned() || !now.tls().selfSigned()),
-                        Map.entry("its XHTTP settings change", now.connection().serves(was.connection())))
+                        Map.entry(
+                                "the settings of its transport change",
+                                now.connection().serves(was.connection())))
                 .filter(unchanged -> !unchanged.getValue())
                 .map(Map.Entry::getKey)
                 .findFirst();

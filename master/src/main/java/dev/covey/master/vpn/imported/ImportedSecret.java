@@ -58,7 +58,12 @@ public record ImportedSecret(
         ProtocolStack stack = protocol == Protocol.SHADOWSOCKS
                 ? new ProtocolStack(
                         protocol, ProtocolStack.Transport.TCP, ProtocolStack.Security.NONE, "", method.orElse(""))
-                : new ProtocolStack(protocol, ProtocolStack.Transport.TCP, ProtocolStack.Security.TLS, "", "");
+                : new ProtocolStack(
+                        protocol,
+                        protocol == Protocol.HYSTERIA2 ? ProtocolStack.Transport.QUIC : ProtocolStack.Transport.TCP,
+                        ProtocolStack.Security.TLS,
+                        "",
+                        "");
         secret = protocol == Protocol.VLESS || protocol == Protocol.VMESS ? secret.toLowerCase(Locale.ROOT) : secret;
         FieldChecks.require(
                 stack.accepts(new VpnAccount(secret, "", stack.cipher())),

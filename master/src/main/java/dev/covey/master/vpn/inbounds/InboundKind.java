@@ -32,6 +32,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Inbounds, the ports at which VPN users connect. */
@@ -43,7 +44,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
     private static final String OPENED =
             "Warning: every user of this inbound can now reach {allowedNetworks} on all ports, from behind your firewall.";
     private static final String REFRESH =
-            "The VPN core keeps running and open connections stay, except with gRPC and XHTTP. After this change,"
+            "The VPN core keeps running and open connections stay, except with gRPC, XHTTP and Hysteria2. After this change,"
                     + " apps must refresh their subscription to open new ones.";
 
     private static final String HOP_PORTS =
@@ -82,6 +83,10 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                                         "cipher",
                                         (request, _) ->
                                                 ProtocolDefaults.of(request).usualCipher())
+                                .computing(
+                                        "transport",
+                                        (request, _) ->
+                                                ProtocolDefaults.of(request).usualTransport())
                                 .computing("path", ProtocolDefaults::path)
                                 .completing(new InboundKeys(seals)::complete)
                                 .completing(new HopPlanner(seals)::complete)
@@ -99,7 +104,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                 .afterCreation("It is on node '{nodeName}', port {port}.")
                 .note("create", OPENED, "allowedNetworks")
                 .note("update", OPENED, "allowedNetworks")
-                .note("update", REFRESH, "port", "masquerade", "path", "serverNames")
+                .note("update", REFRESH, "port", "masquerade", "path", "serverNames", "xhttpExtra", "salamander")
                 .note("create", HOP_PORTS, "hops")
                 .note("update", HOP_PORTS, "hops")
                 .labelSwitch("probes", "Have workers probe it (the default), or offer it unchecked.")
@@ -159,7 +164,11 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                 : InboundPorts.next(
                         resources,
                         resources.find(CoreKinds.NODE, given.node()),
-                        given.protocol().equals(Optional.of(ProtocolStack.Protocol.SHADOWSOCKS)));
+                        given.protocol()
+                                .filter(
+                                        Set.of(ProtocolStack.Protocol.SHADOWSOCKS, ProtocolStack.Protocol.HYSTERIA2)
+                                                ::contains)
+                                .isPresent());
     }
 
     private static void check(InboundSettings settings, ResourceChange change) {

@@ -64,7 +64,9 @@ public final class PortSharingCheck {
         if (!inbound.spec().settings().site().ownSite()) {
             return;
         }
-        var others = neighbors(inbound.spec().settings(), inbound.id(), resources);
+        var others = neighbors(inbound.spec().settings(), inbound.id(), resources).stream()
+                .filter(each -> each.spec().settings().stack().usesTcpPort())
+                .toList();
         if (!others.isEmpty()
                 && others.stream()
                         .noneMatch(each -> each.spec().settings().site().ownSite())) {
@@ -77,6 +79,10 @@ public final class PortSharingCheck {
 
     /** Returns why two inbounds cannot share their port. */
     public static Optional<String> obstacle(InboundSettings one, InboundSettings other) {
+        if (!one.stack().usesTcpPort() || !other.stack().usesTcpPort()) {
+            return Optional.of("Hysteria2 needs a UDP port of its own.")
+                    .filter(_ -> one.stack().usesUdpPort() && other.stack().usesUdpPort());
+        }
         if (needsOwnPort(one)
                 || needsOwnPort(other)
                 || one.acceptedNames().isEmpty() != other.acceptedNames().isEmpty()) {

@@ -32,9 +32,20 @@ public record ProtocolDefaults(
         return switch (protocol) {
             case VLESS ->
                 hasSite && !transport.upgrades() ? ProtocolStack.Security.REALITY : ProtocolStack.Security.TLS;
-            case TROJAN, VMESS -> ProtocolStack.Security.TLS;
+            case TROJAN, VMESS, HYSTERIA2 -> ProtocolStack.Security.TLS;
             case SHADOWSOCKS -> ProtocolStack.Security.NONE;
         };
+    }
+
+    ProtocolStack.Transport usualTransport() {
+        return transport(protocol.orElse(ProtocolStack.Protocol.VLESS));
+    }
+
+    /** Returns the transport of a protocol for which the request names none. */
+    public static ProtocolStack.Transport transport(ProtocolStack.Protocol protocol) {
+        return protocol == ProtocolStack.Protocol.HYSTERIA2
+                ? ProtocolStack.Transport.QUIC
+                : ProtocolStack.Transport.TCP;
     }
 
     String usualCipher() {
@@ -55,7 +66,7 @@ public record ProtocolDefaults(
     public static String path(ProtocolStack.Transport transport, String seed) {
         String word = Sha256Digests.hex(seed).substring(0, 12);
         return switch (transport) {
-            case TCP -> "";
+            case TCP, QUIC -> "";
             case GRPC -> word;
             case XHTTP, WS, HTTPUPGRADE -> "/" + word;
         };

@@ -171,7 +171,9 @@ public record ImportedUrlPlanner(Resources resources, Resource<NodeSpec, NodeSta
                 .filter(inbound -> inbound.spec().settings().enabled() == enabled)
                 .flatMap(inbound -> InboundListener.of(inbound.id(), inbound.spec()).stream())
                 .map(listener -> listener.spec().settings())
-                .filter(each -> each.node().equals(node.id()) && each.port() == port);
+                .filter(each -> each.node().equals(node.id())
+                        && each.port() == port
+                        && each.stack().usesTcpPort());
     }
 
     private boolean hasSites(int port) {

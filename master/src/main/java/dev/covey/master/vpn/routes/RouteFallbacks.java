@@ -51,8 +51,8 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds, 
     /**
      * The fallback's protocol and transport.
      *
-     * @param protocol Its protocol: vless (the default), trojan or shadowsocks.
-     * @param transport Its transport. The default is grpc for VLESS, otherwise tcp.
+     * @param protocol Its protocol: vless (the default), trojan, shadowsocks or hysteria2.
+     * @param transport Its transport. The default is grpc for VLESS, quic for Hysteria2, otherwise tcp.
      * @param security Either reality, tls or none. The default is reality where possible.
      * @param serverName The DNS name for TLS, in which {node} stands for a worker's name. Defaults to that of the
      *     inbound or its worker.
@@ -193,7 +193,7 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds, 
                 .orElse(
                         protocol == ProtocolStack.Protocol.VLESS
                                 ? ProtocolStack.Transport.GRPC
-                                : ProtocolStack.Transport.TCP);
+                                : ProtocolDefaults.transport(protocol));
         boolean hasSite = !request.masquerade()
                         .orElse(original.spec().settings().site().masquerade())
                         .isEmpty()

@@ -122,6 +122,10 @@ final class ProtocolsApiTest {
         assertThat(create("third", "'transport': 'grpc', " + SITE).code()).isEqualTo("port_taken");
         assertThat(create("third", "'protocol': 'shadowsocks'").code()).isEqualTo("port_taken");
 
+        assertThat(create("quic", "'protocol': 'hysteria2', " + TLS).status()).isEqualTo(201);
+        assertThat(create("third", "'protocol': 'hysteria2', 'serverNames': ['b.org']")
+                        .code())
+                .isEqualTo("port_taken");
         create("trojan", "'protocol': 'trojan', " + TLS);
         create("cdn", "'transport': 'ws', " + TLS);
         assertThat(state("trojan", Duration.ZERO)).isEqualTo(InboundStatus.State.PENDING);

@@ -23,7 +23,7 @@ record MihomoApp(String userAgent) {
                 to.stack().protocol() == ProtocolStack.Protocol.VLESS
                         && !isBefore(to.options().xhttpExtra().isEmpty() ? WITH_XHTTP : WITH_XHTTP_EXTRA);
             case GRPC -> to.pinnedCertificate().isEmpty(); // version 1.19.2 ignores it
-            case TCP, WS, HTTPUPGRADE -> true;
+            case TCP, QUIC, WS, HTTPUPGRADE -> true;
         };
     }
 

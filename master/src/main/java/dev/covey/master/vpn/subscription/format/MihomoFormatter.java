@@ -90,8 +90,12 @@ final class MihomoFormatter {
         switch (stack.protocol()) {
             case VLESS -> proxy.put("uuid", account.secret());
             case VMESS -> proxy.put("uuid", account.secret()).put("alterId", 0).put("cipher", "auto");
-            case TROJAN -> proxy.put("password", account.secret());
+            case TROJAN, HYSTERIA2 -> proxy.put("password", account.secret());
             case SHADOWSOCKS -> proxy.put("cipher", account.cipher()).put("password", endpoint.password(account));
+        }
+        if (stack.protocol() == ProtocolStack.Protocol.HYSTERIA2) {
+            hysteria(proxy, endpoint);
+            return;
         }
         proxy.put("udp", true).put("network", stack.transport().upgrades() ? "ws" : EnumNames.of(stack.transport()));
         if (stack.transport().upgrades()) {
@@ -146,6 +150,15 @@ final class MihomoFormatter {
             }
         });
         return options;
+    }
+
+    private static void hysteria(ObjectNode proxy, InboundEndpoint endpoint) {
+        proxy.put("sni", endpoint.serverName());
+        XrayOutbound.pin(endpoint).ifPresent(hash -> proxy.put("fingerprint", hash));
+        if (!endpoint.options().salamander().isEmpty()) {
+            proxy.put("obfs", "salamander")
+                    .put("obfs-password", endpoint.options().salamander());
+        }
     }
 
     private static void tls(ObjectNode proxy, InboundEndpoint endpoint) {

@@ -43,6 +43,7 @@ public final class ShareLinks {
         return switch (endpoint.stack().protocol()) {
             case VLESS -> "vless://" + encoded(account.secret()) + address + "?encryption=none&" + query(server) + name;
             case TROJAN -> "trojan://" + encoded(account.secret()) + address + "?" + query(server) + name;
+            case HYSTERIA2 -> "hysteria2://" + encoded(account.secret()) + address + "/?" + hysteria(endpoint) + name;
             case SHADOWSOCKS -> "ss://" + userInfo(endpoint, account) + address + name;
             case VMESS -> "vmess://" + Base64.getEncoder().encodeToString(Json.bytes(vmess(server)));
         };
@@ -55,6 +56,16 @@ public final class ShareLinks {
                         .withoutPadding()
                         .encodeToString(Json.utf8(account.cipher() + ":" + account.secret()))
                 : account.cipher() + ":" + encoded(endpoint.password(account));
+    }
+
+    /** Follows Hysteria's own URI scheme, in which a pin replaces the usual verification only beside insecure=1. */
+    private static String hysteria(InboundEndpoint to) {
+        String key = to.options().salamander();
+        return "sni=" + encoded(to.serverName())
+                + (key.isEmpty() ? "" : "&obfs=salamander&obfs-password=" + encoded(key))
+                + XrayOutbound.pin(to)
+                        .map(hash -> "&insecure=1&pinSHA256=" + hash)
+                        .orElse("");
     }
 
     private static String query(Server server) {

@@ -116,11 +116,11 @@ final class SingBoxFormatter {
             case VLESS -> outbound.put("uuid", account.secret()).put("flow", account.flow());
             case VMESS ->
                 outbound.put("uuid", account.secret()).put("security", "auto").put("packet_encoding", "xudp");
-            case TROJAN -> outbound.put("password", account.secret());
+            case TROJAN, HYSTERIA2 -> outbound.put("password", account.secret());
             case SHADOWSOCKS -> outbound.put("method", account.cipher()).put("password", endpoint.password(account));
         }
         switch (stack.transport()) {
-            case TCP -> {}
+            case TCP, QUIC -> {}
             case XHTTP -> throw new IllegalArgumentException("sing-box has no XHTTP");
             case GRPC -> outbound.putObject("transport").put("type", "grpc").put("service_name", stack.path());
             case WS ->
@@ -135,6 +135,11 @@ final class SingBoxFormatter {
                         .put("path", stack.path())
                         .put("host", endpoint.httpHost());
         }
+        if (!endpoint.options().salamander().isEmpty()) {
+            outbound.putObject("obfs")
+                    .put("type", "salamander")
+                    .put("password", endpoint.options().salamander());
+        }
         if (stack.security() != ProtocolStack.Security.NONE) {
             tls(outbound.putObject("tls"), endpoint);
         }
@@ -142,9 +147,11 @@ final class SingBoxFormatter {
 
     private static void tls(ObjectNode tls, InboundEndpoint endpoint) {
         tls.put("enabled", true).put("server_name", endpoint.serverName());
-        tls.putObject("utls")
-                .put("enabled", true)
-                .put("fingerprint", endpoint.options().fingerprint());
+        if (endpoint.stack().usesTcpPort()) {
+            tls.putObject("utls")
+                    .put("enabled", true)
+                    .put("fingerprint", endpoint.options().fingerprint());
+        }
         endpoint.options()
                 .alpn()
                 .forEach(protocol -> tls.withArrayProperty("alpn").add(protocol));
