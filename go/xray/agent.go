@@ -6,27 +6,34 @@ package main
 import (
 	"bufio"
 	"encoding/json"
+	"io"
 	"net"
 	"os"
 	"time"
 )
 
+// revision rises with each release that gives the core something which an agent depends on. A core
+// outlives an upgrade, and the agent restarts it only when it needs a higher revision.
+const revision = 1
+
 const (
 	agentTimeout     = 10 * time.Second
-	maxRequestBytes  = 4 << 10
+	maxRequestBytes  = 256 << 10
 	maxListedClients = 80_000 // the agent reads at most 16 MiB
 	maxWaitingEvents = 8192
 )
 
 // request is the one message that the agent sends on a connection to the control socket.
 type request struct {
-	Action string   `json:"action"` // list, closeClient or closeUnauthorized
-	Client clientID `json:"client"` // for closeClient
+	Action   string        `json:"action"`   // see answer
+	Client   clientID      `json:"client"`   // for closeClient
+	Megabits map[int64]int `json:"megabits"` // for setSpeedLimits
 }
 
 // response is sent once the action is done. A request that is not understood gets none.
 type response struct {
-	Clients []clientStatus `json:"clients"` // for list
+	Revision int            `json:"revision"`
+	Clients  []clientStatus `json:"clients"` // for list
 }
 
 type clientStatus struct {
@@ -64,11 +71,11 @@ func answer(conn net.Conn, t *tracker) {
 	defer conn.Close()
 	conn.SetDeadline(time.Now().Add(agentTimeout))
 	var asked request
-	line, err := bufio.NewReaderSize(conn, maxRequestBytes).ReadSlice('\n')
+	line, err := bufio.NewReader(io.LimitReader(conn, maxRequestBytes)).ReadBytes('\n')
 	if err != nil || json.Unmarshal(line, &asked) != nil {
 		return
 	}
-	var result response
+	result := response{Revision: revision}
 	switch asked.Action {
 	case "list":
 		all := t.list()
@@ -77,6 +84,10 @@ func answer(conn net.Conn, t *tracker) {
 		t.closeClient(asked.Client)
 	case "closeUnauthorized":
 		t.closeUnauthorized()
+	case "clearSpeedLimits":
+		t.speeds.byUser.Clear()
+	case "setSpeedLimits":
+		t.speeds.set(asked.Megabits)
 	default:
 		return
 	}

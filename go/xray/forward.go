@@ -48,11 +48,13 @@ func (a *activity) idle() time.Duration { return time.Since(started) - time.Dura
 type gate struct {
 	closed   atomic.Bool
 	activity *activity
+	limit    func() *speedLimit
 	client   context.Context // ends with the client's connection
 }
 
-// admit says whether the data may pass, and releases it if not.
-func (g *gate) admit(data buf.MultiBuffer) bool {
+// admit waits for the user's speed limit. It says whether the data may pass, and releases it if not.
+func (g *gate) admit(data buf.MultiBuffer, way direction) bool {
+	g.limit().wait(way, int(data.Len()))
 	if g.closed.Load() || slices.ContainsFunc(data, hasInvalidDestination) {
 		buf.ReleaseMulti(data)
 		return false
@@ -103,7 +105,7 @@ func (u *uplink) ReadMultiBufferTimeout(timeout time.Duration) (buf.MultiBuffer,
 }
 
 func (u *uplink) admit(data buf.MultiBuffer, err error) (buf.MultiBuffer, error) {
-	if len(data) > 0 && !u.gate.admit(data) {
+	if len(data) > 0 && !u.gate.admit(data, up) {
 		return nil, net.ErrClosed
 	}
 	return data, err
@@ -126,7 +128,7 @@ func (d *downlink) Interrupt() { common.Interrupt(d.writer) }
 // WriteMultiBuffer writes the data. Once both sides have stopped framing and encrypting, it then
 // forwards what follows. The outbound's only reader is waiting in this call, so the order holds.
 func (d *downlink) WriteMultiBuffer(data buf.MultiBuffer) error {
-	if !d.gate.admit(data) {
+	if !d.gate.admit(data, down) {
 		return net.ErrClosed
 	}
 	// A small read has emptied the socket, and setting up a splice would cost more than it saves.
@@ -144,7 +146,8 @@ func (d *downlink) WriteMultiBuffer(data buf.MultiBuffer) error {
 
 func (d *downlink) canSplice() bool {
 	// Vision is the only protocol that leaves its TLS layer in the middle of a connection.
-	return d.in.CanSpliceCopy == spliceReady && d.out.CanSpliceCopy == spliceReady &&
+	return d.gate.limit() == nil &&
+		d.in.CanSpliceCopy == spliceReady && d.out.CanSpliceCopy == spliceReady &&
 		(d.out.Name == "vless" || proxy.IsRAWTransportWithoutSecurity(d.out.Conn))
 }
 

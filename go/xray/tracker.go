@@ -47,6 +47,7 @@ type connection struct {
 // tracker knows the open connections of all users. It is safe for concurrent use.
 type tracker struct {
 	accounts *accounts
+	speeds   speedLimits
 	report   func(event)
 
 	mutex   sync.Mutex
@@ -63,7 +64,7 @@ func (t *tracker) serve(ctx context.Context, link *transport.Link, handler outbo
 	}
 	inboundID, hasUsers := inboundOf(in.Tag)
 	if !hasUsers {
-		forward(ctx, link, handler, &gate{client: ctx, activity: new(activity)})
+		forward(ctx, link, handler, &gate{client: ctx, activity: new(activity), limit: noSpeedLimit})
 		return
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -77,6 +78,7 @@ func (t *tracker) serve(ctx context.Context, link *transport.Link, handler outbo
 		return
 	}
 	c.client = clientID{inboundID, c.user.Email, in.Source.Address.IP().String()}
+	c.gate.limit = t.speeds.of(c.user.Email)
 	t.add(c)
 	defer t.remove(c)
 	// A multiplexed connection opens streams long after its login. The check follows add, so that

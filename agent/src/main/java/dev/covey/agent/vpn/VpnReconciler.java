@@ -88,7 +88,7 @@ public final class VpnReconciler implements DesiredStateWriter.Follower {
     @Override
     public void take(DesiredState.Changes changes) {
         changes.items().forEach((key, item) -> {
-            driver.addressLimiter().ifPresent(limiter -> limiter.assign(key, item));
+            driver.assign(key, item);
             table.change(key, item).ifPresent(dirtyUsers::add);
             dirtyInbounds |= key.startsWith(INBOUND);
             failures.remove(key);

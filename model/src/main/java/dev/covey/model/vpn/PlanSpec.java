@@ -3,6 +3,7 @@ package dev.covey.model.vpn;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.access.ResellerVisible;
 import dev.covey.model.cluster.access.ResetSchedule;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param routes The routes that its users may use; none for all.
  * @param deviceLimit How many devices may fetch the subscription; 0 for any number.
  * @param addressLimit From how many addresses a user may connect at once; 0 for any number.
+ * @param speedLimitMbps The megabits per second that a user gets in each direction on each worker; 0 for no limit.
  */
 public record PlanSpec(
         @Setting(byDefault = "0", option = "--limit", format = ValueFormat.TRAFFIC, min = 0)
@@ -44,7 +46,10 @@ public record PlanSpec(
         Optional<Integer> deviceLimit,
 
         @Setting(min = 0, max = UserSettings.MAX_DEVICES, label = "N")
-        Optional<Integer> addressLimit)
+        Optional<Integer> addressLimit,
+
+        @SinceLevel(2) @Setting(min = 0, max = UserSettings.MAX_MBPS, option = "--speed-limit", label = "MBPS")
+        Optional<Integer> speedLimitMbps)
         implements ResourceSpec, ResellerVisible {
 
     public PlanSpec {
@@ -55,6 +60,7 @@ public record PlanSpec(
         FieldChecks.maxCount("routes", routes.size(), 64);
         reset = ResetSchedule.checked("reset", reset);
         deviceLimit = FieldChecks.positiveOrNone("deviceLimit", deviceLimit, UserSettings.MAX_DEVICES);
+        speedLimitMbps = FieldChecks.positiveOrNone("speedLimitMbps", speedLimitMbps, UserSettings.MAX_MBPS);
         addressLimit = FieldChecks.positiveOrNone("addressLimit", addressLimit, UserSettings.MAX_DEVICES);
     }
 }

@@ -3,6 +3,7 @@ package dev.covey.model.vpn;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.model.cluster.access.ResetSchedule;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param holdUntil When the hold ends even without use.
  * @param deviceLimit How many devices may fetch the subscription; 0 for any number.
  * @param addressLimit From how many addresses a user may connect at once; 0 for any number.
+ * @param speedLimitMbps The megabits per second that a user gets in each direction on each worker; 0 for no limit.
  */
 @Copyable
 public record UserSettings(
@@ -60,13 +62,19 @@ public record UserSettings(
         Optional<Integer> deviceLimit,
 
         @Setting(min = 0, max = UserSettings.MAX_DEVICES, label = "N")
-        Optional<Integer> addressLimit)
+        Optional<Integer> addressLimit,
+
+        @SinceLevel(2) @Setting(min = 0, max = UserSettings.MAX_MBPS, option = "--speed-limit", label = "MBPS")
+        Optional<Integer> speedLimitMbps)
         implements UserSettingsBuilder.With {
 
     /** The longest duration of an account: 100 years. */
     public static final long MAX_SECONDS = 36_525L * 86_400;
 
     public static final int MAX_DEVICES = 1000;
+
+    /** The highest speed limit, in megabits per second. */
+    public static final int MAX_MBPS = 10_000;
 
     public UserSettings {
         FieldChecks.range("dataLimitBytes", dataLimitBytes, 0, Long.MAX_VALUE);
@@ -78,6 +86,7 @@ public record UserSettings(
         holdSeconds = FieldChecks.positiveOrNone("holdSeconds", holdSeconds, MAX_SECONDS);
         reset = ResetSchedule.checked("reset", reset);
         deviceLimit = FieldChecks.positiveOrNone("deviceLimit", deviceLimit, MAX_DEVICES);
+        speedLimitMbps = FieldChecks.positiveOrNone("speedLimitMbps", speedLimitMbps, UserSettings.MAX_MBPS);
         addressLimit = FieldChecks.positiveOrNone("addressLimit", addressLimit, MAX_DEVICES);
     }
 
@@ -90,6 +99,7 @@ public record UserSettings(
                 expiresAt,
                 routes,
                 note,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

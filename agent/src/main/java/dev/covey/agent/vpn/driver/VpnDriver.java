@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.driver;
 
 import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.wire.v1.ConnectionReport;
+import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.SearchConnections;
 import java.io.IOException;
 import java.util.Collection;
@@ -46,6 +47,9 @@ public interface VpnDriver {
      * @throws DriverException if no core is running; the message says why and what to do
      */
     String ensureRunning() throws DriverException;
+
+    /** Takes a changed assignment of any kind; empty if it was removed. It is in force after {@link #ensureRunning}. */
+    default void assign(String key, Optional<Item> item) {}
 
     /** Returns the open inbounds by id. */
     Map<String, Served> served() throws DriverException;

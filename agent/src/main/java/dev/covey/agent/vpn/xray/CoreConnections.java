@@ -11,10 +11,11 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists and closes users' connections, which the core tracks for all protocols. {@code go/xray/agent.go} defines the
- * messages. Blocking and thread-safe.
+ * Lists, limits and closes users' connections, which the core tracks for all protocols. {@code go/xray/agent.go}
+ * defines the messages. Blocking and thread-safe.
  */
 record CoreConnections(CoreHome home) {
+    private static final int REVISION = 1;
 
     /** Returns the clients that have had a connection in the last ten seconds, and how long each has been idle. */
     Map<CoreClient, Duration> clients() throws DriverException {
@@ -35,6 +36,20 @@ record CoreConnections(CoreHome home) {
     /** Closes every connection whose inbound, user or credential the core no longer has. */
     void closeUnauthorized() throws DriverException {
         ask(Map.of("action", "closeUnauthorized"));
+    }
+
+    /** Returns whether the core has all that this agent may need. That of 0.1.0 does not. */
+    boolean isCurrent() throws DriverException {
+        return ask(Map.of("action", "list")).path("revision").asInt(0) >= REVISION;
+    }
+
+    void clearSpeedLimits() throws DriverException {
+        ask(Map.of("action", "clearSpeedLimits"));
+    }
+
+    /** Sets megabits per second by user number; 0 lifts a limit. */
+    void setSpeedLimits(Map<Long, Integer> megabits) throws DriverException {
+        ask(Map.of("action", "setSpeedLimits", "megabits", megabits));
     }
 
     private JsonNode ask(Map<String, ?> request) throws DriverException {

@@ -20,6 +20,7 @@ import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.ConnectionReport;
+import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.SearchConnections;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -70,6 +71,7 @@ public final class XrayDriver implements VpnDriver {
     private final AddressEnforcer addresses;
     private final CoreConnections connections;
     private final VacantAccounts vacant;
+    private final SpeedLimits speeds = new SpeedLimits();
 
     private final Map<String, Set<CoreTag>> tags = new HashMap<>();
     private final Map<String, Set<Long>> admitted = new HashMap<>();
@@ -79,10 +81,14 @@ public final class XrayDriver implements VpnDriver {
     /** The core whose last reading found no user online. */
     private volatile String quietCore = "";
 
+    /** The core that lacks a feature which is in use, and that is restarted after its next reading. */
+    private volatile String outgrownCore = "";
+
     private volatile boolean connectedSinceReading;
     private volatile Map<Long, Bytes> lastCounters = Map.of();
     private @Nullable ReportSocket events;
     private String core = "";
+    private boolean coreIsCurrent;
     private int failedReadings;
 
     /** Creates a driver. The core does not start until {@link #ensureRunning}. */
@@ -144,18 +150,38 @@ public final class XrayDriver implements VpnDriver {
     @Override
     public String ensureRunning() throws DriverException {
         listen();
-        String running = supervisor.ensureRunning().core().epoch();
+        CoreProcess.Running process = supervisor.ensureRunning().core();
+        String running = process.epoch();
         if (!running.equals(core)) {
+            coreIsCurrent = process.staleSettings().isEmpty() && (!process.staleProgram() || connections.isCurrent());
+            speeds.reset();
             core = running;
             tags.clear();
             admitted.clear();
             router.reset();
             failedReadings = 0;
         }
+        if (coreIsCurrent) {
+            speeds.sync(connections);
+        }
+        needCurrentCoreIf(!speeds.isEmpty());
         if (routingStale.getAndSet(false)) {
             router.apply(api());
         }
         return running;
+    }
+
+    private void needCurrentCoreIf(boolean needed) {
+        if (needed && !coreIsCurrent) {
+            outgrownCore = core;
+            quietCore = "";
+        }
+    }
+
+    @Override
+    public void assign(String key, Optional<Item> item) {
+        addresses.limiter().assign(key, item);
+        speeds.assign(key, item);
     }
 
     @Override
@@ -237,6 +263,7 @@ public final class XrayDriver implements VpnDriver {
         Set<CoreTag> before = Set.copyOf(tagsOf(inbound.id()));
         checkSize(tag, users.size());
         checkPort(api, inbound);
+        needCurrentCoreIf(inbound.stack().protocol() == ProtocolStack.Protocol.HYSTERIA2);
         var compiled = compiler.listener(ListenerConfig.of(inbound, router.prepare(api, inbound), vacant.credential()));
         if (before.contains(tag)) {
             remove(api, tag);
@@ -411,12 +438,14 @@ public final class XrayDriver implements VpnDriver {
     /** Runs right after a reading, so that the traffic served without an agent is counted. */
     private void restartIfStale(CoreSupervisor.CoreHandle handle) {
         List<String> stale = handle.core().staleSettings();
-        if (stale.isEmpty()) {
+        if (stale.isEmpty() && !handle.core().epoch().equals(outgrownCore)) {
             return;
         }
-        String text = "The VPN core was restarted because it cannot change these settings while it runs: "
-                + String.join(", ", stale)
-                + ".";
+        String text = stale.isEmpty()
+                ? "The VPN core was restarted because its previous version lacks a feature that is now in use."
+                : "The VPN core was restarted because it cannot change these settings while it runs: "
+                        + String.join(", ", stale)
+                        + ".";
         LOG.warn(text);
         alerts = List.of(new HostAlert(HostAlert.Cause.CORE_RESTARTED, text));
         var _ = tasks.after(ALERT_LIFETIME, () -> alerts = List.of());

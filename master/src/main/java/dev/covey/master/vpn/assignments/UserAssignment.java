@@ -15,6 +15,7 @@ import dev.covey.wire.v1.UserItem;
  * @param keyVersion changes with that secret
  * @param expiresAtMillis cluster time; 0 for never
  * @param addressLimit 0 for none
+ * @param speedLimitMbps 0 for none
  * @param allowed whether the user is sent to the workers
  * @param limit in weighted bytes of the counter, offset included; 0 for none
  * @param owner id of the administrator whose quota its traffic counts for; empty for none
@@ -30,6 +31,7 @@ record UserAssignment(
         long keyVersion,
         long expiresAtMillis,
         int addressLimit,
+        int speedLimitMbps,
         boolean allowed,
         long limit,
         String owner,
@@ -45,7 +47,8 @@ record UserAssignment(
             String nodeKey,
             long keyVersion,
             long expiresAtMillis,
-            int addressLimit) {
+            int addressLimit,
+            int speedLimitMbps) {
         return Item.newBuilder()
                 .setKey(key(number))
                 .setUser(UserItem.newBuilder()
@@ -54,14 +57,21 @@ record UserAssignment(
                         .setKeyVersion(keyVersion)
                         .addAllRoutes(access.routes())
                         .setExpiresAtMillis(expiresAtMillis)
-                        .setAddressLimit(addressLimit))
+                        .setAddressLimit(addressLimit)
+                        .setSpeedLimitMbps(speedLimitMbps))
                 .build();
     }
 
     @Override
     public Item item(String node) {
         return item(
-                number, access, UserCredentials.nodeKey(credential, node), keyVersion, expiresAtMillis, addressLimit);
+                number,
+                access,
+                UserCredentials.nodeKey(credential, node),
+                keyVersion,
+                expiresAtMillis,
+                addressLimit,
+                speedLimitMbps);
     }
 
     /** Returns whether the credential could be unsealed; otherwise the user cannot be assigned. */

@@ -204,6 +204,7 @@ public final class UserCatalog implements SharedAssignments {
         AccessGroupKey access = new AccessGroupKey(spec.settings().routes());
         long expires = spec.settings().expiresAt().map(Instant::toEpochMilli).orElse(0L);
         int addressLimit = spec.settings().addressLimit().orElse(0);
+        int speedLimit = spec.settings().speedLimitMbps().orElse(0);
         String credential = credential(user);
         long version = credential.isEmpty() ? 0 : UserCredentials.version(credential);
         return new UserAssignment(
@@ -215,10 +216,11 @@ public final class UserCatalog implements SharedAssignments {
                 version,
                 expires,
                 addressLimit,
+                speedLimit,
                 allowed && !credential.isEmpty(),
                 limit(spec),
                 spec.settings().owner().orElse(""),
-                SetHash.of(UserAssignment.item(spec.number(), access, "", version, expires, addressLimit)));
+                SetHash.of(UserAssignment.item(spec.number(), access, "", version, expires, addressLimit, speedLimit)));
     }
 
     /** Returns the credential, or empty if unsealing fails. The user's traffic is still counted. */

@@ -28,7 +28,7 @@ public final class PlanTerms {
 
     /** The settings that a plan and a user have under the same name. */
     private static final List<String> SHARED =
-            List.of("dataLimitBytes", "reset", "routes", "deviceLimit", "addressLimit");
+            List.of("dataLimitBytes", "reset", "routes", "deviceLimit", "addressLimit", "speedLimitMbps");
 
     private PlanTerms() {}
 
