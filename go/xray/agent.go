@@ -28,12 +28,16 @@ type request struct {
 	Action   string        `json:"action"`   // see answer
 	Client   clientID      `json:"client"`   // for closeClient
 	Megabits map[int64]int `json:"megabits"` // for setSpeedLimits
+	Exits    exitPolicy    `json:"exits"`    // for configureExits
+	Outbound string        `json:"outbound"` // for probeExit
+	URL      string        `json:"url"`      // for probeExit
 }
 
 // response is sent once the action is done. A request that is not understood gets none.
 type response struct {
 	Revision int            `json:"revision"`
 	Clients  []clientStatus `json:"clients"` // for list
+	Passed   bool           `json:"passed"`  // for probeExit
 }
 
 type clientStatus struct {
@@ -84,6 +88,10 @@ func answer(conn net.Conn, t *tracker) {
 		t.closeClient(asked.Client)
 	case "closeUnauthorized":
 		t.closeUnauthorized()
+	case "configureExits":
+		t.exits.configure(asked.Exits)
+	case "probeExit":
+		result.Passed = t.exits.probe(asked.Outbound, asked.URL) == nil
 	case "clearSpeedLimits":
 		t.speeds.byUser.Clear()
 	case "setSpeedLimits":

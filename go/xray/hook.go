@@ -9,6 +9,7 @@ import (
 	"github.com/xtls/xray-core/common/net"
 	"github.com/xtls/xray-core/common/serial"
 	"github.com/xtls/xray-core/core"
+	"github.com/xtls/xray-core/features/dns"
 	"github.com/xtls/xray-core/features/inbound"
 	"github.com/xtls/xray-core/features/outbound"
 	"github.com/xtls/xray-core/features/policy"
@@ -21,7 +22,10 @@ import (
 // checkedDispatcher is Xray's dispatcher, except that an invalid destination is an error. Xray's
 // would panic, and a user of Shadowsocks 2022 can send such a destination in a UDP packet.
 // It also decides how the name in a request is used for routing.
-type checkedDispatcher struct{ dispatcher.DefaultDispatcher }
+type checkedDispatcher struct {
+	dispatcher.DefaultDispatcher
+	exits *exits
+}
 
 func (d *checkedDispatcher) Dispatch(
 	ctx context.Context, to net.Destination,
@@ -29,7 +33,7 @@ func (d *checkedDispatcher) Dispatch(
 	if !to.IsValid() {
 		return nil, errors.New("invalid destination")
 	}
-	return d.DefaultDispatcher.Dispatch(withNameFallback(ctx, to), to)
+	return d.DefaultDispatcher.Dispatch(withNameFallback(d.exits.withSniffing(ctx), to), to)
 }
 
 func (d *checkedDispatcher) DispatchLink(
@@ -40,7 +44,7 @@ func (d *checkedDispatcher) DispatchLink(
 	}
 	identifyHysteriaUser(ctx)
 	routeByServerName(ctx, link, to)
-	return d.DefaultDispatcher.DispatchLink(withNameFallback(ctx, to), to, link)
+	return d.DefaultDispatcher.DispatchLink(withNameFallback(d.exits.withSniffing(ctx), to), to, link)
 }
 
 // Xray creates each of its parts from a message, by the message's type. This part has no settings.
@@ -63,16 +67,25 @@ func newTrackedInstance(config *core.Config, report func(event)) (*core.Instance
 	if err != nil {
 		return nil, nil, err
 	}
+	e := &exits{
+		instance:  instance,
+		outbounds: instance.GetFeature(outbound.ManagerType()).(outbound.Manager),
+		resolver:  instance.GetFeature(dns.ClientType()).(dns.Client),
+	}
+	e.configure(exitPolicy{})
 	t := &tracker{
+		exits:    e,
 		accounts: newAccounts(instance.GetFeature(inbound.ManagerType()).(inbound.Manager)),
 		report:   report,
 		clients:  map[clientID]*client{},
 		tunnels:  map[tunnel]clientID{},
 	}
-	return instance, t, instance.GetFeature(routing.DispatcherType()).(*checkedDispatcher).Init(
+	d := instance.GetFeature(routing.DispatcherType()).(*checkedDispatcher)
+	d.exits = e
+	return instance, t, d.Init(
 		&dispatcher.Config{},
-		trackedOutbounds{instance.GetFeature(outbound.ManagerType()).(outbound.Manager), t},
-		instance.GetFeature(routing.RouterType()).(routing.Router),
+		trackedOutbounds{e.outbounds, t},
+		exitRouter{instance.GetFeature(routing.RouterType()).(routing.Router), e},
 		instance.GetFeature(policy.ManagerType()).(policy.Manager),
 		instance.GetFeature(stats.ManagerType()).(stats.Manager))
 }
@@ -94,7 +107,7 @@ func (m trackedOutbounds) wrap(handler outbound.Handler) outbound.Handler {
 	if handler == nil {
 		return nil
 	}
-	return trackedOutbound{handler, m.tracker}
+	return trackedOutbound{m.tracker.exits.guard(handler), m.tracker}
 }
 
 type trackedOutbound struct {

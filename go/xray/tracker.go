@@ -47,6 +47,7 @@ type connection struct {
 // tracker knows the open connections of all users. It is safe for concurrent use.
 type tracker struct {
 	accounts *accounts
+	exits    *exits
 	speeds   speedLimits
 	report   func(event)
 

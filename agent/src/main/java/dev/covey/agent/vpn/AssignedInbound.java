@@ -1,6 +1,7 @@
 package dev.covey.agent.vpn;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,11 @@ record AssignedInbound(
         return inbound.filter(config -> config.egress().admitsUsers()).isPresent();
     }
 
+    Map<Long, String> peerCredentials() {
+        return inbound.<Map<Long, String>>map(config -> config.egress().peers().credentials())
+                .orElse(Map.of());
+    }
+
     Optional<String> hopCredential() {
         return inbound.flatMap(config -> config.egress().hopCredential());
     }
@@ -27,6 +33,7 @@ record AssignedInbound(
                 && inbound.map(InboundConfig::stack).equals(other.inbound.map(InboundConfig::stack))
                 && admitsUsers() == other.admitsUsers()
                 && probeCredential.equals(other.probeCredential)
+                && peerCredentials().equals(other.peerCredentials())
                 && hopCredential().equals(other.hopCredential());
     }
 

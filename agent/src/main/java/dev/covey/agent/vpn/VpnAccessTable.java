@@ -79,7 +79,7 @@ final class VpnAccessTable {
 
     /** Credentials of all users who may come in through an inbound now, by number. */
     Map<Long, String> admitted(AssignedInbound assignedInbound, long clusterMillis) {
-        Map<Long, String> admitted = new HashMap<>();
+        Map<Long, String> admitted = new HashMap<>(assignedInbound.peerCredentials());
         if (!assignedInbound.probeCredential().isEmpty()) {
             admitted.put(VpnDriver.PROBE_USER, assignedInbound.probeCredential());
         }

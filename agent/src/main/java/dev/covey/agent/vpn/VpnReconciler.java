@@ -74,6 +74,7 @@ public final class VpnReconciler implements DesiredStateWriter.Follower {
             LOG.debug("the VPN driver failed", e);
             fail(String.valueOf(e.getMessage()), statuses);
         }
+        statuses.putAll(driver.exits());
         report.items(INBOUND, statuses);
         report.warnings("driver", driver.warnings());
         report.alerts("driver", driver.alerts());

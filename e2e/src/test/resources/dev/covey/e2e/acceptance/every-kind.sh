@@ -19,6 +19,7 @@ echo second | covey config put notes/motd.txt -
 
 covey route create europe
 covey splitlist create home --domain bank.example
+covey exit create office --proxy socks5://127.0.0.1:1080 --split-list home --when-down direct
 covey inbound create door --node one --port 4443 --masquerade 10.77.0.20:443 --route europe
 covey plan create basic --limit 100GB --reset monthly
 covey user create anna --on-plan basic --route europe --note 'paid in May'

@@ -82,6 +82,6 @@ record PanelXrayConfig(JsonNode root) {
                 ? List.of()
                 : List.of(
                         ImportNote.dropped(
-                                "Xray's routing rules and outbounds stay behind, so traffic leaves from the worker. Give the inbounds hops or blocked domains instead."));
+                                "Xray's routing rules and outbounds stay behind, so traffic leaves from the worker. Create exits, or give the inbounds hops or blocked domains instead."));
     }
 }

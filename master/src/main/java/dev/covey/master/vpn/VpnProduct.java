@@ -22,6 +22,9 @@ import dev.covey.master.vpn.connections.ConnectionLogEndpoints;
 import dev.covey.master.vpn.devices.AddressArbiter;
 import dev.covey.master.vpn.devices.DeviceEndpoints;
 import dev.covey.master.vpn.devices.DeviceRegistry;
+import dev.covey.master.vpn.exits.ExitAssignments;
+import dev.covey.master.vpn.exits.ExitKind;
+import dev.covey.master.vpn.exits.ExitStatusController;
 import dev.covey.master.vpn.history.TrafficCompactor;
 import dev.covey.master.vpn.history.TrafficEndpoints;
 import dev.covey.master.vpn.history.TrafficHistory;
@@ -80,6 +83,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
         api.add(new InboundKind(seals, probe).declare());
         api.add(SplitListKind.declare());
         api.add(new RouteFallbacks(InboundKind.withoutProbe(seals), probe).addTo(RouteKind.declare()));
+        api.add(new ExitKind(seals).declare());
         api.add(PlanKind.declare());
         api.add(ImportedUserWrites.addTo(UserKind.declare(seals), seals));
         api.add(new PanelKind(seals).declare());
@@ -139,6 +143,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
         term.add(
                 new InboundStatusController(),
                 new RoutesController(),
+                new ExitStatusController(),
                 new OperationScheduler(new InboundCertificateOrders()),
                 new SplitListController());
         term.addLast(new UserLimitController(), new ResellerQuotaController());
@@ -158,6 +163,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
                     new UserAssigner(context, users),
                     new InboundAssignments(dispatch.unsealer(), addresses::current),
                     new ChainRefresher(context),
+                    new ExitAssignments(context),
                     new ProbeCoordinator(context),
                     new AddressArbiter(
                             context.now(),

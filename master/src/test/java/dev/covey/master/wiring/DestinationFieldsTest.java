@@ -33,6 +33,7 @@ final class DestinationFieldsTest {
             Map.entry("(floatingAddress|operatorAddresses|virtual-ip address)", "claimed; see ClaimsTest"),
             Map.entry("(healthHost|serverNames?)", "a name inside a request or a handshake"),
             Map.entry("(hostKey|serverKey|proxyProtocol|ssh.server|mail to|:write target)", "no host"),
+            Map.entry("sourceAddress", "where connections come from"),
             Map.entry(":simulate masquerade", "a simulation starts nothing"),
             Map.entry("oidc:\\w+ origin", "where the browser returns to"),
             Map.entry("(pools source|backups to|workingDirectory)", "a path, a volume group or a bucket"),
@@ -65,6 +66,9 @@ final class DestinationFieldsTest {
             Map.entry("upgrade\\S* source", "{'source': 'https://HOST/'}"),
             Map.entry("inbound\\S* masquerade", INBOUND + "'masquerade': 'HOST:80'}"),
             Map.entry("add-fallback masquerade", "{'masquerade': 'HOST:80'}"),
+            Map.entry("exits\\S* proxy", "{'name': 'e', 'allTraffic': true, 'proxy': 'http://HOST:80'}"),
+            Map.entry(
+                    "probeUrl", "{'name': 'e', 'allTraffic': true, 'proxy': 'http://a:1', 'probeUrl': 'http://HOST/'}"),
             Map.entry("hopMasquerades", INBOUND + "'hopMasquerades': ['a.example', 'HOST:80']}"),
             Map.entry("acmeDirectory", INBOUND + "'acmeDirectory': 'https://HOST/'}"),
             Map.entry("split-lists\\S* sources", "{'name': 'l', 'sources': ['https://HOST/']}"),
@@ -85,6 +89,7 @@ final class DestinationFieldsTest {
         List<String> wrong = new ArrayList<>();
         try (ClaimCluster cluster = new ClaimCluster(directory)) {
             cluster.write("POST routes {'name': 'r'}");
+            cluster.write("POST exits {'name': 'x', 'allTraffic': true, 'proxy': 'http://a.example:80'}");
             cluster.write("POST webhooks {'name': 'x', 'url': 'https://a.example/', 'secret': 'whsec_%s'}"
                     .formatted("A".repeat(32)));
             cluster.write("POST split-lists {'name': 'x', 'domains': ['a.example']}");

@@ -22,8 +22,11 @@ public final class VpnKinds {
     public static final TypedKind<PanelSpec, NoStatus> PANEL =
             new TypedKind<>("panel", "panels", PanelSpec.class, NoStatus.class, Kind.Trait.CLAIMS);
 
+    public static final TypedKind<ExitSpec, ExitStatus> EXIT =
+            new TypedKind<>("exit", "exits", ExitSpec.class, ExitStatus.class);
+
     /** All kinds of this class. */
-    public static final List<Kind> ALL = List.of(INBOUND, SPLIT_LIST, ROUTE, USER, PLAN, PANEL);
+    public static final List<Kind> ALL = List.of(INBOUND, SPLIT_LIST, ROUTE, USER, PLAN, PANEL, EXIT);
 
     private VpnKinds() {}
 }

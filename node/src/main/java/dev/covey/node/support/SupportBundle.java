@@ -40,7 +40,7 @@ public record SupportBundle(DataDirectory directory, Supplier<ApiClient> api, Cl
     private static final int MAX_LOGS_A_FOLDER = 32;
 
     private static final List<String> RESOURCES = List.of("""
-            nodes masters events operations certificates backups upgrade time firewall inbounds routes split-lists
+            nodes masters events operations certificates backups upgrade time firewall inbounds routes split-lists exits
             instances instance-failures volumes pools backup-repositories networks loadbalancers domains webhooks
             """.strip().split("\\s+"));
 

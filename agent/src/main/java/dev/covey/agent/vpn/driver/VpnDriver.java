@@ -3,6 +3,7 @@ package dev.covey.agent.vpn.driver;
 import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.wire.v1.ConnectionReport;
 import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.SearchConnections;
 import java.io.IOException;
 import java.util.Collection;
@@ -85,6 +86,11 @@ public interface VpnDriver {
     /** Returns the limiter that the driver obeys; empty if it cannot see users' addresses. Any thread may call this. */
     default Optional<AddressLimiter> addressLimiter() {
         return Optional.empty();
+    }
+
+    /** Returns the health of the assigned exits, by the keys of their assignments. */
+    default Map<String, ItemStatus> exits() {
+        return Map.of();
     }
 
     /** Returns warnings for the node's administrator. */

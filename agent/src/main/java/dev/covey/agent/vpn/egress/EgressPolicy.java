@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param idleTimeoutSeconds one of the {@link IdleTimeouts}
  * @param logRetention how long the connection log keeps destinations; zero for no log
  * @param chain empty if the inbound has no hops
+ * @param peers the workers that use the inbound as their exit
  */
 public record EgressPolicy(
         List<CidrBlock> allowed,
@@ -26,11 +27,19 @@ public record EgressPolicy(
         TrafficBlocklist blocked,
         int idleTimeoutSeconds,
         Duration logRetention,
-        Optional<ChainPosition> chain) {
+        Optional<ChainPosition> chain,
+        ExitPeers peers) {
 
     /** Creates a policy with defaults for the rest. */
     public EgressPolicy(List<CidrBlock> allowed, List<NodeAddress> nodes) {
-        this(allowed, nodes, TrafficBlocklist.DEFAULT, IdleTimeouts.DEFAULT, Duration.ZERO, Optional.empty());
+        this(
+                allowed,
+                nodes,
+                TrafficBlocklist.DEFAULT,
+                IdleTimeouts.DEFAULT,
+                Duration.ZERO,
+                Optional.empty(),
+                ExitPeers.of(List.of()));
     }
 
     /** Copies the lists and checks the numbers. */
@@ -54,7 +63,8 @@ public record EgressPolicy(
                         item.getBlockedDomainsList()),
                 item.getIdleTimeoutSeconds() == 0 ? IdleTimeouts.DEFAULT : item.getIdleTimeoutSeconds(),
                 Duration.ofSeconds(item.getConnectionLogSeconds()),
-                item.hasChain() ? Optional.of(ChainPosition.of(item.getChain())) : Optional.empty());
+                item.hasChain() ? Optional.of(ChainPosition.of(item.getChain())) : Optional.empty(),
+                ExitPeers.of(item.getPeerCredentialsList()));
     }
 
     /** Returns whether users may log in. They may not at a later hop, or at an entry that has lost one. */

@@ -52,6 +52,17 @@ record CoreConnections(CoreHome home) {
         ask(Map.of("action", "setSpeedLimits", "megabits", megabits));
     }
 
+    void configureExits(Map<String, ?> policy) throws DriverException {
+        ask(Map.of("action", "configureExits", "exits", policy));
+    }
+
+    /** Returns whether a URL answers through the outbound with this tag within five seconds. */
+    boolean probeExit(String tag, String url) throws DriverException {
+        return ask(Map.of("action", "probeExit", "outbound", tag, "url", url))
+                .path("passed")
+                .asBoolean(false);
+    }
+
     private JsonNode ask(Map<String, ?> request) throws DriverException {
         try {
             return Json.readObject(Json.utf8(new ControlSocket(home.control()).ask(Json.text(request))));

@@ -10,14 +10,18 @@ import dev.covey.wire.XrayOutbound;
 import dev.covey.wire.v1.NextHopItem;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An outbound of the VPN core, through which traffic leaves the core. Its tag is a hash of its settings, so inbounds
  * share equal outbounds, and a restarted agent recognises them. Removing an outbound leaves its connections open.
  * {@code toString} omits the settings.
+ *
+ * @param sourceAddress empty for the one that the kernel chooses
+ * @param exit whether the core must check the destinations itself; see {@code go/xray/exits.go}
  */
-record CoreOutbound(String protocol, Object settings, Object stream) {
+record CoreOutbound(String protocol, Object settings, Object stream, String sourceAddress, boolean exit) {
 
     static final String TAG_PREFIX = "out/";
 
@@ -25,6 +29,10 @@ record CoreOutbound(String protocol, Object settings, Object stream) {
     private static final String IP_TTL = "2";
     private static final String IPPROTO_IPV6 = "41";
     private static final String IPV6_UNICAST_HOPS = "16";
+
+    CoreOutbound(String protocol, Object settings, Object stream) {
+        this(protocol, settings, stream, "", false);
+    }
 
     static CoreOutbound unfiltered(int idleSeconds) {
         return freedom(idleSeconds, Map.of());
@@ -71,11 +79,18 @@ record CoreOutbound(String protocol, Object settings, Object stream) {
     }
 
     String tag() {
-        return TAG_PREFIX + Sha256Digests.hex(Json.text(tagged(""))).substring(0, 32);
+        return TAG_PREFIX
+                + (exit ? "exit/" : "")
+                + Sha256Digests.hex(Json.text(tagged(""))).substring(0, 32);
     }
 
     Map<String, Object> tagged(String tag) {
-        return Map.of("tag", tag, "protocol", protocol, "settings", settings, "streamSettings", stream);
+        Map<String, Object> config =
+                new TreeMap<>(Map.of("tag", tag, "protocol", protocol, "settings", settings, "streamSettings", stream));
+        if (!sourceAddress.isEmpty()) {
+            config.put("sendThrough", sourceAddress);
+        }
+        return config;
     }
 
     @Override

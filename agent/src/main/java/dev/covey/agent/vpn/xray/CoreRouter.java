@@ -23,11 +23,13 @@ import java.util.stream.Stream;
 final class CoreRouter {
     private final ConfigCompiler compiler;
     private final EgressFilter filter;
+    private final CoreExits exits;
     private final IdGenerator ids;
     private final Map<String, InboundConfig> inbounds = new TreeMap<>();
-    private List<Map<String, Object>> applied = List.of();
+    private List<Object> applied = List.of();
 
-    CoreRouter(ConfigCompiler compiler, EgressFilter filter, IdGenerator ids) {
+    CoreRouter(ConfigCompiler compiler, EgressFilter filter, CoreExits exits, IdGenerator ids) {
+        this.exits = exits;
         this.compiler = compiler;
         this.filter = filter;
         this.ids = ids;
@@ -36,6 +38,10 @@ final class CoreRouter {
     /** Forgets which rules the core has, because another core runs now. */
     void reset() {
         applied = List.of();
+    }
+
+    boolean hasInbounds() {
+        return !inbounds.isEmpty();
     }
 
     /** Routes for exactly these inbounds, whether they are open yet or not. */
@@ -114,13 +120,16 @@ final class CoreRouter {
         }
         List<Map<String, Object>> fronts = fronts(api);
         List<RoutingRules.Source> sources = sources(api);
-        RoutingRules routing = new RoutingRules(relays(api.tags()), sources, filter);
-        if (!routing.rules().equals(applied)) {
+        RoutingRules routing = new RoutingRules(relays(api.tags()), sources, filter, exits);
+        exits.configure(inbounds.values(), filter.nodes().keySet());
+        List<Object> next = List.of(routing.rules(), routing.outbounds().keySet());
+        if (!next.equals(applied)) {
             reset();
             addOutbounds(api, routing.outbounds());
             replaceRules(api, routing.rules());
             removeUnused(api, routing.outbounds().keySet());
-            applied = routing.rules();
+            exits.configure(inbounds.values(), filter.nodes().keySet());
+            applied = next;
         }
         PortFronts.sync(api, compiler, fronts);
     }

@@ -10,6 +10,7 @@ import dev.covey.model.net.CidrBlock;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.model.net.SpecialNetworks;
 import dev.covey.model.vpn.TrafficBlocklist;
+import dev.covey.wire.v1.ExitItem;
 import dev.covey.wire.v1.NextHopItem;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -33,25 +34,28 @@ final class RoutingRules {
      *
      * @param tags each that it has, had or is about to get
      */
-    record Source(InboundConfig inbound, List<String> tags) {}
+    record Source(InboundConfig inbound, List<String> tags) {
+        boolean uses(CoreExits.Routed exit) {
+            return inbound.egress().isExit() && exit.item().getListenersList().contains(inbound.id());
+        }
+    }
 
-    RoutingRules(Collection<MasqueradeRelay> relays, List<Source> sources, EgressFilter filter) {
+    RoutingRules(Collection<MasqueradeRelay> relays, List<Source> sources, EgressFilter filter, CoreExits exits) {
         List<InboundConfig> inbounds = sources.stream().map(Source::inbound).toList();
         PortLayout.of(inbounds).forEach(this::splitByName);
         relays.forEach(relay -> relay(relay, inbounds));
         add(Map.of("user", List.of("0")), BaseConfig.PROBE);
         for (Source source : sources) {
-            EgressPolicy policy = source.inbound().egress();
             blockVacantAccounts(source);
-            block(source, policy.blocked());
-            if (!policy.isExit()) {
-                policy.chain().flatMap(ChainPosition::next).ifPresent(hop -> forward(source, hop));
-            } else if (filter.isActive()) {
-                classifyForKernel(source, filter);
-            } else {
-                filterInCore(source, filter);
-            }
+            block(source, source.inbound().egress().blocked());
         }
+        exits.outbounds().forEach(via -> use(via.outbound()));
+        List<CoreExits.Routed> routed = exits.routed();
+        sources.stream()
+                .filter(source -> routed.stream().anyMatch(source::uses))
+                .forEach(source -> keepFromExits(source, filter));
+        routed.forEach(exit -> toExit(exit, sources));
+        sources.forEach(source -> leave(source, filter));
         add(Map.of("network", "tcp,udp"), BaseConfig.BLOCK);
     }
 
@@ -164,6 +168,71 @@ final class RoutingRules {
     private void blockPorts(Source source, String network, List<String> ports) {
         if (!ports.isEmpty()) {
             addFor(source, Map.of("network", network, "port", String.join(",", ports)), BaseConfig.BLOCK);
+        }
+    }
+
+    /** Adds the rules for the traffic that no exit takes. */
+    private void leave(Source source, EgressFilter filter) {
+        EgressPolicy policy = source.inbound().egress();
+        if (!policy.isExit()) {
+            policy.chain().flatMap(ChainPosition::next).ifPresent(hop -> forward(source, hop));
+        } else if (filter.isActive()) {
+            classifyForKernel(source, filter);
+        } else {
+            filterInCore(source, filter);
+        }
+    }
+
+    /** Private networks and nodes stay under the worker's own filter. Another worker's traffic could go in a circle. */
+    private void keepFromExits(Source source, EgressFilter filter) {
+        EgressPolicy policy = source.inbound().egress();
+        blockPorts(source, "udp", policy.blocked().ports());
+        leaveIf(source, filter, "ip", CoreExits.closedNetworks(filter.nodes().keySet()));
+        if (!policy.peers().credentials().isEmpty()) {
+            leaveIf(source, filter, "user", texts(policy.peers().credentials().keySet()));
+        }
+    }
+
+    private void leaveIf(Source source, EgressFilter filter, String field, List<String> values) {
+        int first = rules.size();
+        leave(source, filter);
+        rules.subList(first, rules.size()).forEach(rule -> rule.putIfAbsent(field, values));
+    }
+
+    /** All listeners share the rules of an exit, because its list may be large. */
+    private void toExit(CoreExits.Routed exit, List<Source> sources) {
+        ExitItem item = exit.item();
+        List<String> tags = sources.stream()
+                .filter(source -> source.uses(exit))
+                .flatMap(source -> source.tags().stream())
+                .toList();
+        if (tags.isEmpty()) {
+            return;
+        }
+        String outbound = exit.via().map(via -> use(via.outbound())).orElse(BaseConfig.BLOCK);
+        String network = item.getDirectWhenDown()
+                        && exit.via().filter(ExitOutbound::carriesUdp).isEmpty()
+                ? "tcp"
+                : "tcp,udp";
+        if (item.getAllTraffic()) {
+            add(Map.of("inboundTag", tags, "network", network), outbound);
+        }
+        if (!item.getDomains().isEmpty()) {
+            List<String> domains = Stream.of(item.getDomains().split(" "))
+                    .map("domain:"::concat)
+                    .toList();
+            add(Map.of("inboundTag", tags, "network", network, "domain", domains), outbound);
+        }
+        if (!item.getNetworks().isEmpty()) {
+            add(
+                    Map.of(
+                            "inboundTag",
+                            tags,
+                            "network",
+                            network,
+                            "ip",
+                            List.of(item.getNetworks().split(" "))),
+                    outbound);
         }
     }
 

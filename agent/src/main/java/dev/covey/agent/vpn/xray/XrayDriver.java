@@ -21,6 +21,7 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.ConnectionReport;
 import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.SearchConnections;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -63,6 +64,7 @@ public final class XrayDriver implements VpnDriver {
     private final CoreProcess processes;
     private final ConfigCompiler compiler;
     private final EgressFilter filter;
+    private final CoreExits exits;
     private final CoreRouter router;
     private final ConnectionLog log;
     private final List<OnDemandTimer> timers;
@@ -97,15 +99,18 @@ public final class XrayDriver implements VpnDriver {
         this.processes = new CoreProcess(settings.binary(), home, ids);
         this.compiler = new ConfigCompiler(settings.binary(), tasks);
         this.filter = new EgressFilter(host, home.daemon(), home.trafficClasses(), settings.ownPorts());
-        this.router = new CoreRouter(compiler, filter, ids);
+        this.connections = new CoreConnections(home);
+        this.exits = new CoreExits(connections, tasks, this::reroute);
+        this.router = new CoreRouter(compiler, filter, exits, ids);
         this.log = new ConnectionLog(home.connectionLog(), clock, ConnectionLog.MAX_BYTES);
         this.vacant = new VacantAccounts(ids);
         this.tasks = tasks;
         this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
-        this.connections = new CoreConnections(home);
+
         this.addresses = new AddressEnforcer(new AddressLimiter(clock), connections);
         this.timers = List.of(
                 tasks.whileNeeded(ConnectionLog.FLUSH_INTERVAL, log::flush),
+                tasks.whileNeeded(CoreExits.PROBE_INTERVAL, exits::probeAll),
                 tasks.whileNeeded(FILTER_CHECK, this::refreshFilter),
                 tasks.whileNeeded(FILTER_CHECK, filter::resolveNames));
     }
@@ -121,10 +126,14 @@ public final class XrayDriver implements VpnDriver {
         boolean wasActive = filter.isActive();
         filter.refresh();
         if (filter.isActive() != wasActive) {
-            routingStale.set(true);
-            listener.run();
+            reroute();
         }
         return filter.isNeeded();
+    }
+
+    private void reroute() {
+        routingStale.set(true);
+        listener.run();
     }
 
     @Override
@@ -164,8 +173,10 @@ public final class XrayDriver implements VpnDriver {
         if (coreIsCurrent) {
             speeds.sync(connections);
         }
-        needCurrentCoreIf(!speeds.isEmpty());
-        if (routingStale.getAndSet(false)) {
+        needCurrentCoreIf(!speeds.isEmpty() || !exits.isEmpty());
+        // A new agent must not replace the rules of a running core before it knows the inbounds.
+        if (routingStale.getAndSet(false) && router.hasInbounds()) {
+            timers.forEach(OnDemandTimer::start);
             router.apply(api());
         }
         return running;
@@ -182,6 +193,12 @@ public final class XrayDriver implements VpnDriver {
     public void assign(String key, Optional<Item> item) {
         addresses.limiter().assign(key, item);
         speeds.assign(key, item);
+        exits.assign(key, item);
+    }
+
+    @Override
+    public Map<String, ItemStatus> exits() {
+        return exits.statuses();
     }
 
     @Override

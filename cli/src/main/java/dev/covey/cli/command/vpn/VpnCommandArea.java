@@ -10,7 +10,7 @@ public final class VpnCommandArea implements CommandArea {
 
     @Override
     public void addTo(CommandRegistry registry, InstantSource clock) {
-        registry.listIn(HelpSection.VPN, "inbound route user plan splitlist panel");
+        registry.listIn(HelpSection.VPN, "inbound route user plan splitlist exit panel");
         registry.group("inbound", () -> new InboundCommands());
         registry.group("user", () -> new UserCommands());
     }

@@ -17,6 +17,7 @@ covey backup schedule --to /root/backups --passphrase-file passphrase
 
 covey route create europe
 covey splitlist create home --domain bank.example
+covey exit create office --proxy socks5://127.0.0.1:1080 --split-list home --when-down direct
 covey inbound create door --node one --port 443 --masquerade 10.77.0.3:443 --route europe
 covey inbound update door --hop two --connection-log 1d
 covey plan create basic --limit 100GB --reset monthly --duration 90d

@@ -4,6 +4,7 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.AssignmentSource;
 import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.master.vpn.exits.ExitScope;
 import dev.covey.master.vpn.listeners.ImportedUrlPlanner;
 import dev.covey.master.vpn.probes.ObservedInbound;
 import dev.covey.master.vpn.probes.ProbeCoordinator;
@@ -92,7 +93,11 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
         List<InboundListener> chain = InboundListener.of(inbound.id(), inbound.spec());
         InboundSettings settings = inbound.spec().settings();
         if (chain.size() == 1) {
-            return List.of(item(inbound, chain.getFirst(), egress(settings, true, true)));
+            return List.of(item(
+                    inbound,
+                    chain.getFirst(),
+                    egress(settings, true, true)
+                            .addAllPeerCredentials(new ExitScope(resources, unsealer).peerCredentials(inbound))));
         }
         List<NodeSpec> workers = chain.stream()
                 .flatMap(hop -> resources.get(CoreKinds.NODE, hop.spec().node()).stream())

@@ -44,7 +44,11 @@ public record InboundWorkload(ClusterMetrics metrics) implements WorkloadKind {
         var passing = resources.list(VpnKinds.INBOUND).stream()
                 .filter(inbound -> inbound.spec().passes(node))
                 .toList();
-        return Stream.concat(planner.emptiedRoutes(inboundsOn(resources, node)), planner.disconnectedUsers(passing))
+        return Stream.of(
+                        planner.emptiedRoutes(inboundsOn(resources, node)),
+                        planner.disconnectedUsers(passing),
+                        planner.brokenExits(passing))
+                .flatMap(effects -> effects)
                 .toList();
     }
 

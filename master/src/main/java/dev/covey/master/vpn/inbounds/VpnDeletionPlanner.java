@@ -68,4 +68,12 @@ public record VpnDeletionPlanner(Resources resources, ClusterMetrics metrics) {
                 online > 0 ? Stream.of(online + " connected users are disconnected.") : Stream.empty(),
                 going.stream().flatMap(inbound -> CachedEntries.ofDeletion(inbound, resources)));
     }
+
+    Stream<String> brokenExits(List<Resource<InboundSpec, InboundStatus>> going) {
+        return resources.stream(VpnKinds.EXIT)
+                .filter(exit -> going.stream()
+                        .map(Resource::id)
+                        .anyMatch(exit.spec().settings().inbound()::equals))
+                .map(exit -> "Exit '" + exit.name() + "' loses its inbound and goes down.");
+    }
 }

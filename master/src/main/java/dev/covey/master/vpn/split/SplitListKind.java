@@ -30,7 +30,7 @@ public final class SplitListKind {
                         (resource, spec, _) -> SplitListView.of(resource, spec))
                 .settings(ResourceSettings.of(SplitListSpec.class).check((_, change) -> checkCount(change)))
                 .afterCreation("Use it with: covey route update ROUTE --split except --split-list %s")
-                .delete("Deletes a split list that no route or inbound uses.")
+                .delete("Deletes a split list that no route, inbound or exit uses.")
                 .action(
                         new Verb("refresh", "Downloads a split list's sources now.", "is being refreshed", "", false),
                         SplitListKind::refresh)

@@ -60,12 +60,24 @@ public record SplitRouting(Map<String, SplitPolicy> policies, Map<String, Destin
         return new SplitRouting(policies, lists);
     }
 
+    /** Returns the destinations of the list with this id. Until its first download, those are only its own entries. */
+    public static DestinationSet knownDestinations(Resources resources, String id) {
+        return resources
+                .get(VpnKinds.SPLIT_LIST, id)
+                .map(list -> content(resources, list).orElseGet(() -> ownEntries(list.spec())))
+                .orElse(DestinationSet.NONE);
+    }
+
+    private static DestinationSet ownEntries(SplitListSpec spec) {
+        SplitListParser parser = new SplitListParser();
+        parser.add(Stream.concat(spec.domains().stream(), spec.networks().stream()));
+        return parser.result().destinations();
+    }
+
     /** Empty until the sources have been downloaded once. */
     private static Optional<DestinationSet> content(Resources resources, Resource<SplitListSpec, ?> list) {
         SplitListSpec spec = list.spec();
-        SplitListParser parser = new SplitListParser();
-        parser.add(Stream.concat(spec.domains().stream(), spec.networks().stream()));
-        DestinationSet own = parser.result().destinations();
+        DestinationSet own = ownEntries(spec);
         return spec.sources().isEmpty()
                 ? Optional.of(own)
                 : DownloadedList.of(resources.view(), list.id()).map(found -> own.plus(found.destinations()));

@@ -97,6 +97,7 @@ final class ClusterWithEverything {
                 .user("bob", 2)
                 .status(VpnKinds.USER, "bob", new UserStatus(UserStatus.State.EXPIRED, now));
         create(SELF + "/split-lists", "{'name': 'home', 'domains': ['example.org']}");
+        create(SELF + "/exits", "{'name': 'office', 'proxy': 'socks5://192.0.2.1:1080', 'allTraffic': true}");
     }
 
     private String guests() {
