@@ -300,6 +300,11 @@ export interface Cluster {
   self: boolean;
   profileTitle: string;
   supportUrl: string;
+  languages?: string[];
+  defaultLanguage?: string;
+  logo?: string;
+  announcement?: string;
+  subscriptionHeaders?: string[];
   timeZone?: string;
   guestAllowedNetworks?: string[];
   operatorAddresses?: string[];
@@ -2849,6 +2854,10 @@ export interface UpdateClusterRequest {
   } | null;
   profileTitle?: string | null;
   supportUrl?: string | null;
+  defaultLanguage?: string | null;
+  logo?: string | null;
+  announcement?: string | null;
+  subscriptionHeaders?: string[] | null;
   timeZone?: string | null;
   guestAllowedNetworks?: string[] | null;
   operatorAddresses?: string[] | null;
@@ -2981,6 +2990,10 @@ export interface UpdateOwnClusterRequest {
   name?: string | null;
   profileTitle?: string | null;
   supportUrl?: string | null;
+  defaultLanguage?: string | null;
+  logo?: string | null;
+  announcement?: string | null;
+  subscriptionHeaders?: string[] | null;
   timeZone?: string | null;
   guestAllowedNetworks?: string[] | null;
   operatorAddresses?: string[] | null;
@@ -5786,6 +5799,22 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "profileTitle": {"type":"string","description":"The title that users' apps show."},
     "supportUrl": {"type":"string","description":"Where users are sent for help; empty for none."},
+    "defaultLanguage": {
+      type: "string",
+      description: "The language for apps and browsers that ask for none that Covey has, such as ru; empty for English.",
+    },
+    "logo": {
+      type: "string",
+      description: "The image on the subscription page, as a base64 data URL: PNG, JPEG, WebP or SVG of at most 32 KiB; empty for none.",
+    },
+    "announcement": {
+      type: "string",
+      description: "Up to 200 characters that the subscription page and apps such as Happ show; empty for none.",
+    },
+    "subscriptionHeaders": {
+      type: "array",
+      description: "Extra response headers for users' apps, each as 'Name: value'.",
+    },
     "timeZone": {
       type: "string",
       description: "The time zone of users' dates and resets, such as Europe/Berlin.",
@@ -5838,6 +5867,22 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "name": {"type":"string","description":"A new name."},
     "profileTitle": {"type":"string","description":"The title that users' apps show."},
     "supportUrl": {"type":"string","description":"Where users are sent for help; empty for none."},
+    "defaultLanguage": {
+      type: "string",
+      description: "The language for apps and browsers that ask for none that Covey has, such as ru; empty for English.",
+    },
+    "logo": {
+      type: "string",
+      description: "The image on the subscription page, as a base64 data URL: PNG, JPEG, WebP or SVG of at most 32 KiB; empty for none.",
+    },
+    "announcement": {
+      type: "string",
+      description: "Up to 200 characters that the subscription page and apps such as Happ show; empty for none.",
+    },
+    "subscriptionHeaders": {
+      type: "array",
+      description: "Extra response headers for users' apps, each as 'Name: value'.",
+    },
     "timeZone": {
       type: "string",
       description: "The time zone of users' dates and resets, such as Europe/Berlin.",

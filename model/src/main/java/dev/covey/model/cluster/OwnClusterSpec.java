@@ -5,6 +5,7 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.Claimant;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * @param timeZone an IANA name, if it was changed; see {@link #zone}
  * @param failover leases and planned absences, if that was changed; see {@link #failoverSettings}
  * @param operatorAddresses the ranges in which operators may choose floating addresses and networks, if there are any
+ * @param branding the seller's additions to subscriptions, if there are any; see {@link #brandingSettings}
  */
 @Copyable
 public record OwnClusterSpec(
@@ -55,7 +57,8 @@ public record OwnClusterSpec(
         Optional<Boolean> requireTotp,
         Optional<String> timeZone,
         Optional<FailoverSettings> failover,
-        Optional<List<String>> operatorAddresses)
+        Optional<List<String>> operatorAddresses,
+        @SinceLevel(2) Optional<BrandingSettings> branding)
         implements ClusterSpec, Claimant, OwnClusterSpecBuilder.With {
 
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
@@ -101,6 +104,7 @@ public record OwnClusterSpec(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -132,6 +136,16 @@ public record OwnClusterSpec(
     /** Returns the settings for leases and planned absences. */
     public FailoverSettings failoverSettings() {
         return failover.orElse(FailoverSettings.DEFAULT);
+    }
+
+    /** Returns a copy with other additions to subscriptions. */
+    public OwnClusterSpec withBranding(BrandingSettings other) {
+        return withBranding(Optional.of(other).filter(settings -> !settings.equals(BrandingSettings.NONE)));
+    }
+
+    /** Returns the seller's additions to subscriptions. */
+    public BrandingSettings brandingSettings() {
+        return branding.orElse(BrandingSettings.NONE);
     }
 
     /** Returns the time zone of users' dates and resets. */

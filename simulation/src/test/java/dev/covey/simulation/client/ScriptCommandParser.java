@@ -212,7 +212,8 @@ public final class ScriptCommandParser {
                 Optional.empty(),
                 LabelPatch.UNCHANGED,
                 ExposureChange.NONE,
-                failover);
+                failover,
+                UnaryOperator.identity());
     }
 
     private static ObjectNode user(ScriptLine line) {

@@ -9,6 +9,7 @@ import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.BrandingSettings;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
@@ -42,12 +43,17 @@ public record ChangeCluster(
         Optional<Long> nodeTimeoutMillis,
         LabelPatch labels,
         ExposureChange exposure,
-        UnaryOperator<FailoverSettings> failover)
+        UnaryOperator<FailoverSettings> failover,
+        UnaryOperator<BrandingSettings> branding)
         implements Command {
 
     private static final Map<String, Function<OwnClusterSpec, Object>> SETTINGS = Map.ofEntries(
             Map.entry("profileTitle", OwnClusterSpec::profileTitle),
             Map.entry("supportUrl", OwnClusterSpec::supportUrl),
+            Map.entry("defaultLanguage", own -> own.brandingSettings().defaultLanguage()),
+            Map.entry("logo", own -> own.brandingSettings().logo()),
+            Map.entry("announcement", own -> own.brandingSettings().announcement()),
+            Map.entry("subscriptionHeaders", own -> own.brandingSettings().subscriptionHeaders()),
             Map.entry("timeZone", OwnClusterSpec::zone),
             Map.entry("guestAllowedNetworks", OwnClusterSpec::guestAllowedNetworks),
             Map.entry("operatorAddresses", OwnClusterSpec::operatorAddresses),
@@ -86,6 +92,7 @@ public record ChangeCluster(
                                 nodeTimeoutMillis.or(own::nodeTimeoutMillis))
                         .withOperatorAddresses(operatorAddresses.or(own::operatorAddresses))
                         .withTimeZone(timeZone.or(own::timeZone))
+                        .withBranding(branding.apply(own.brandingSettings()))
                         .withFailover(failover.apply(own.failoverSettings()))
                         .withExposure(exposure.applyTo(own.exposureSettings(), context.resources()));
             default -> was;

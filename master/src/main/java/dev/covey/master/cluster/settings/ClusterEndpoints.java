@@ -22,6 +22,7 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.Kind;
 import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.BrandingSettings;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.FailoverSettings;
 import dev.covey.model.cluster.access.ResellerVisible;
@@ -127,7 +128,8 @@ public final class ClusterEndpoints {
                         body.trustedProxies(),
                         ExposureChange.addressesOf(call, executor.reader().local()),
                         sources),
-                body::applyTo);
+                body::applyTo,
+                body::applyToBranding);
         return executor.change(call, change);
     }
 
@@ -151,6 +153,12 @@ public final class ClusterEndpoints {
      * @param name A new name.
      * @param profileTitle The title that users' apps show.
      * @param supportUrl Where users are sent for help; empty for none.
+     * @param defaultLanguage The language for apps and browsers that ask for none that Covey has, such as ru; empty for
+     *     English.
+     * @param logo The image on the subscription page, as a base64 data URL: PNG, JPEG, WebP or SVG of at most 32 KiB;
+     *     empty for none.
+     * @param announcement Up to 200 characters that the subscription page and apps such as Happ show; empty for none.
+     * @param subscriptionHeaders Extra response headers for users' apps, each as 'Name: value'.
      * @param timeZone The time zone of users' dates and resets, such as Europe/Berlin.
      * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
      * @param operatorAddresses The ranges (CIDR) in which operators may choose floating addresses and ranges of
@@ -176,6 +184,10 @@ public final class ClusterEndpoints {
             Optional<String> name,
             Optional<String> profileTitle,
             Optional<String> supportUrl,
+            Optional<String> defaultLanguage,
+            Optional<String> logo,
+            Optional<String> announcement,
+            Optional<List<String>> subscriptionHeaders,
             Optional<String> timeZone,
             Optional<List<String>> guestAllowedNetworks,
             Optional<List<String>> operatorAddresses,
@@ -189,6 +201,14 @@ public final class ClusterEndpoints {
             Optional<List<String>> consoleNetworks,
             Optional<List<String>> trustedProxies,
             Map<String, Optional<String>> labels) {
+
+        BrandingSettings applyToBranding(BrandingSettings old) {
+            return new BrandingSettings(
+                    defaultLanguage.orElse(old.defaultLanguage()),
+                    logo.orElse(old.logo()),
+                    announcement.orElse(old.announcement()),
+                    subscriptionHeaders.orElse(old.subscriptionHeaders()));
+        }
 
         FailoverSettings applyTo(FailoverSettings old) {
             return new FailoverSettings(

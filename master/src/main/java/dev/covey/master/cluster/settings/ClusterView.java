@@ -16,6 +16,7 @@ import dev.covey.model.FlattenedFields;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.BrandingSettings;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.ClusterTombstone;
@@ -24,6 +25,7 @@ import dev.covey.model.cluster.ExposureSettings;
 import dev.covey.model.cluster.FailoverSettings;
 import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.cluster.RemoteCluster;
+import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
@@ -35,6 +37,13 @@ import java.util.Optional;
 /**
  * This cluster, a linked cluster or an elastic cluster as the API returns it.
  *
+ * @param languages The codes of the languages that the subscription page and notices are available in.
+ * @param defaultLanguage The language for apps and browsers that ask for none that Covey has, such as ru; empty for
+ *     English.
+ * @param logo The image on the subscription page, as a base64 data URL: PNG, JPEG, WebP or SVG of at most 32 KiB; empty
+ *     for none.
+ * @param announcement Up to 200 characters that the subscription page and apps such as Happ show; empty for none.
+ * @param subscriptionHeaders Extra response headers for users' apps, each as 'Name: value'.
  * @param timeZone The time zone of users' dates and resets, such as Europe/Berlin.
  * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
  * @param operatorAddresses The ranges (CIDR) in which operators may choose floating addresses and ranges of networks.
@@ -59,6 +68,11 @@ public record ClusterView(
         boolean self,
         String profileTitle,
         String supportUrl,
+        @OmittedIfEmpty Optional<List<String>> languages,
+        @OmittedIfEmpty Optional<String> defaultLanguage,
+        @OmittedIfEmpty Optional<String> logo,
+        @OmittedIfEmpty Optional<String> announcement,
+        @OmittedIfEmpty Optional<List<String>> subscriptionHeaders,
         @OmittedIfEmpty Optional<String> timeZone,
         @OmittedIfEmpty Optional<List<String>> guestAllowedNetworks,
         @OmittedIfEmpty Optional<List<String>> operatorAddresses,
@@ -149,11 +163,18 @@ public record ClusterView(
                 self ? DeletionRecord.committed(view) : spec.remote().flatMap(RemoteCluster::tombstone);
         Optional<ExposureSettings> exposure =
                 Optional.of(settings.exposureSettings()).filter(_ -> self);
+        Optional<BrandingSettings> branding =
+                Optional.of(settings.brandingSettings()).filter(_ -> self);
         return new ClusterView(
                 ResourceHeader.of(resource),
                 self,
                 settings.profileTitle(),
                 settings.supportUrl(),
+                branding.map(_ -> MessageCatalog.languages()),
+                branding.map(BrandingSettings::defaultLanguage),
+                branding.map(BrandingSettings::logo),
+                branding.map(BrandingSettings::announcement),
+                branding.map(BrandingSettings::subscriptionHeaders),
                 Optional.of(settings.zone().getId()).filter(_ -> self),
                 Optional.of(settings.guestAllowedNetworks().orElse(List.of())).filter(_ -> self),
                 Optional.of(settings.operatorAddresses().orElse(List.of())).filter(_ -> self),

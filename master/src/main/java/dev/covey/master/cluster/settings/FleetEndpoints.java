@@ -137,6 +137,7 @@ public final class FleetEndpoints {
                 Optional.empty(),
                 LabelPatch.ofUpdate(call.request().json(), body.labels()),
                 ExposureChange.NONE,
+                UnaryOperator.identity(),
                 UnaryOperator.identity());
         return executor.change(call, change);
     }

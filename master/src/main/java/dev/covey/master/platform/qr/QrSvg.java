@@ -17,17 +17,22 @@ public final class QrSvg {
      * (2,953 bytes).
      */
     public static Optional<String> of(String text) {
+        return of(text, "QR code");
+    }
+
+    /** Like {@link #of(String)}, with another label for screen readers. The caller escapes the label for XML. */
+    public static Optional<String> of(String text, String label) {
         try {
-            return Optional.of(svg(QrCode.encodeText(text, QrCode.Ecc.LOW)));
+            return Optional.of(svg(QrCode.encodeText(text, QrCode.Ecc.LOW), label));
         } catch (DataTooLongException e) {
             return Optional.empty();
         }
     }
 
-    private static String svg(QrCode code) {
+    private static String svg(QrCode code, String label) {
         int side = code.size + 2 * QUIET;
         return "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\"".formatted(side, side)
-                + " role=\"img\" aria-label=\"QR code\" shape-rendering=\"crispEdges\">"
+                + " role=\"img\" aria-label=\"%s\" shape-rendering=\"crispEdges\">".formatted(label)
                 + "<rect width=\"%d\" height=\"%d\" fill=\"#fff\"/>".formatted(side, side)
                 + "<path fill=\"#000\" d=\""
                 + path(code)

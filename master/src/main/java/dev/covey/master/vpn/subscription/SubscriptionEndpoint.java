@@ -9,6 +9,7 @@ import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.vpn.devices.DeviceInfo;
 import java.util.List;
+import java.util.Optional;
 
 /** Serves {@code GET /sub/{token}} to VPN client apps. The token is the only credential. */
 public final class SubscriptionEndpoint {
@@ -51,7 +52,9 @@ public final class SubscriptionEndpoint {
                 request.header("User-Agent"),
                 request.header("Host"),
                 DeviceInfo.of(request),
-                request.target().parameter(ROUTE.name()));
+                Optional.empty(),
+                request.target().parameter(ROUTE.name()),
+                request.header("Accept-Language"));
     }
 
     static ApiResponse write(SubscriptionResponse response) {

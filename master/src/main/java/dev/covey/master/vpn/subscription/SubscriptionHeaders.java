@@ -4,8 +4,11 @@ import dev.covey.master.vpn.subscription.format.ShareLinks;
 import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.master.vpn.subscription.page.SubscriptionPage;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
+import dev.covey.master.vpn.subscription.profile.ProfileBranding;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.cluster.CustomHeaders;
+import dev.covey.model.language.MessageCatalog;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -30,15 +33,18 @@ final class SubscriptionHeaders {
      * Returns the response for a VPN app. A refused device gets a notice, and the headers that Remnawave introduced.
      */
     static SubscriptionResponse forDevice(
-            SubscriptionProfile profile, SubscriptionFormat format, SubscriptionRequest request) {
+            SubscriptionProfile profile,
+            SubscriptionFormat format,
+            SubscriptionRequest request,
+            MessageCatalog messages) {
         if (!profile.details().limitsDevices()
                 || !SubscriptionClient.of(request).isRefused(profile)) {
             return file(profile, format, request);
         }
         boolean hasId = request.device().isPresent();
         var notice = hasId
-                ? SubscriptionNotices.deviceLimit(profile.details().deviceLimit())
-                : SubscriptionNotices.NO_DEVICE_ID;
+                ? SubscriptionNotices.deviceLimit(profile.details().deviceLimit(), messages)
+                : SubscriptionNotices.noDeviceId(messages);
         return file(profile.withNotice(notice), format, request)
                 .with("X-Hwid-Active", "true")
                 .with("X-Hwid-Limit", "true")
@@ -69,12 +75,24 @@ final class SubscriptionHeaders {
         if (!profile.supportUrl().isEmpty()) {
             headers.put("Support-Url", inHeader(profile.supportUrl()));
         }
+        addBranding(headers, profile.branding());
         addPrivacy(headers);
         return new SubscriptionResponse(
                 200,
                 headers,
                 format.write(
                         profile.entries(), profile.split(), request.userAgent().orElse("")));
+    }
+
+    private static void addBranding(Map<String, String> headers, ProfileBranding branding) {
+        if (!branding.announcement().isEmpty()) {
+            headers.put("Announce", "base64:" + base64(branding.announcement()));
+        }
+        CustomHeaders.parse(branding.headers()).forEach((name, value) -> {
+            // A seller may replace the update interval, in any letter case.
+            headers.keySet().removeIf(name::equalsIgnoreCase);
+            headers.put(name, value);
+        });
     }
 
     /** Returns the request's query for another URL of the same subscription. */
@@ -91,7 +109,7 @@ final class SubscriptionHeaders {
     static SubscriptionResponse page(SubscriptionProfile profile, String html) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Content-Type", "text/html; charset=utf-8");
-        headers.put("Content-Security-Policy", SubscriptionPage.POLICY);
+        headers.put("Content-Security-Policy", SubscriptionPage.policy(profile));
         headers.put("Subscription-Userinfo", usage(profile.account()));
         addPrivacy(headers);
         return new SubscriptionResponse(200, headers, html.getBytes(StandardCharsets.UTF_8));
@@ -100,7 +118,7 @@ final class SubscriptionHeaders {
     /** The URL is a secret, so forbid caching, indexing and referrers. */
     private static void addPrivacy(Map<String, String> headers) {
         headers.put("Cache-Control", "no-store");
-        headers.put("Vary", "Accept, User-Agent");
+        headers.put("Vary", "Accept, Accept-Language, User-Agent");
         headers.put("Referrer-Policy", "no-referrer");
         headers.put("X-Robots-Tag", "noindex");
         headers.put("X-Content-Type-Options", "nosniff");

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param device from the headers that name it
  * @param importedUrl present if the token is an imported subscription URL's
  * @param route the query parameter
+ * @param acceptLanguage the header
  */
 public record SubscriptionRequest(
         String token,
@@ -22,9 +23,10 @@ public record SubscriptionRequest(
         Optional<String> host,
         Optional<DeviceInfo> device,
         Optional<ImportedUrl> importedUrl,
-        Optional<String> route) {
+        Optional<String> route,
+        Optional<String> acceptLanguage) {
 
-    /** A request to one of Covey's own subscription URLs. */
+    /** A request to one of Covey's own subscription URLs that asks for no language. */
     public SubscriptionRequest(
             String token,
             Optional<String> format,
@@ -33,7 +35,7 @@ public record SubscriptionRequest(
             Optional<String> host,
             Optional<DeviceInfo> device,
             Optional<String> route) {
-        this(token, format, accept, userAgent, host, device, Optional.empty(), route);
+        this(token, format, accept, userAgent, host, device, Optional.empty(), route, Optional.empty());
     }
 
     /** A request without a Host header or a device. */
@@ -43,7 +45,8 @@ public record SubscriptionRequest(
     }
 
     SubscriptionRequest byImportedUrl(ImportedUrl link, Optional<String> itsFormat, Optional<String> itsUserAgent) {
-        return new SubscriptionRequest(token, itsFormat, accept, itsUserAgent, host, device, Optional.of(link), route);
+        return new SubscriptionRequest(
+                token, itsFormat, accept, itsUserAgent, host, device, Optional.of(link), route, acceptLanguage);
     }
 
     /** Everything but the token. */

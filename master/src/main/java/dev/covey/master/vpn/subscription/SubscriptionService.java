@@ -18,6 +18,7 @@ import dev.covey.master.vpn.subscription.page.SubscriptionPage;
 import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.NameVariables;
+import dev.covey.master.vpn.subscription.profile.ProfileBranding;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileUrls;
@@ -25,6 +26,7 @@ import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnAccount;
@@ -136,13 +138,15 @@ public final class SubscriptionService {
                 cache.at(views.get()).topology().split().lists().get(digest));
     }
 
-    /** Writes a profile in the format that a request asks for. */
+    /** Writes a profile in the format and the language that a request asks for. */
     public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile found) {
-        SubscriptionProfile profile = request.importedUrl()
+        MessageCatalog messages = MessageCatalog.choose(
+                request.acceptLanguage().orElse(""), found.branding().defaultLanguage());
+        ProfileUrls urls = request.importedUrl()
                 .map(link -> link.shown(found.urls()))
                 .or(() -> request.host().map(found.urls()::requestedAt))
-                .map(found::withUrls)
-                .orElse(found);
+                .orElse(found.urls());
+        SubscriptionProfile profile = SubscriptionNotices.translate(found.withUrls(urls), messages);
         Optional<RequestedFormat> requested =
                 RequestedFormat.of(request.format(), request.accept(), request.userAgent());
         if (requested.isEmpty()) {
@@ -150,14 +154,17 @@ public final class SubscriptionService {
             return SubscriptionResponse.refusal(400, "The format must be one of " + formats + ".");
         }
         return switch (requested.get()) {
-            case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));
+            case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile, messages));
             case RequestedFormat.File(SubscriptionFormat format) ->
                 SubscriptionHeaders.forDevice(
-                        request.route().map(profile::onlyRoute).orElse(profile),
+                        request.route()
+                                .map(name -> profile.onlyRoute(name, SubscriptionNotices.noRoute(messages)))
+                                .orElse(profile),
                         request.format().isEmpty() && profile.needsFullConfiguration()
                                 ? RequestedFormat.withRules(format, request.userAgent())
                                 : format,
-                        request);
+                        request,
+                        messages);
         };
     }
 
@@ -181,7 +188,8 @@ public final class SubscriptionService {
                 account,
                 entries,
                 AccountDetails.NONE,
-                split);
+                split,
+                ProfileBranding.of(snapshot.topology().branding()));
     }
 
     private Optional<Resource<UserSpec, UserStatus>> user(StoreView view, String token) {

@@ -163,6 +163,18 @@ final class ImportedUsersTest {
         assertThat(fixture.store.view().list("x/panel/")).isEmpty();
     }
 
+    @Test
+    void anImportedUrlHasTheLanguageAndTheSellersHeaders() throws IOException {
+        TestApiClient app = takeOver(url -> root.patch(SELF + "/panels/old", "{\"urls\": [\"%s\"]}".formatted(url)));
+        load("old", "anna", "'link': {'token': 't'}");
+        root.patch(SELF, "{\"subscriptionHeaders\": [\"a: b\"]}");
+
+        TestApiClient.Answer answer = app.with("Accept-Language", "zh").get("/t?format=xray");
+
+        assertThat(answer.text()).contains("暂无可用节点");
+        assertThat(answer.header("a")).isEqualTo("b");
+    }
+
     /** Gives panels a URL whose port was in use until now, and waits until the master has it. */
     private static TestApiClient takeOver(Consumer<String> configure) throws IOException {
         String url;

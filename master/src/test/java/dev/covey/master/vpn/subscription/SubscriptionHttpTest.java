@@ -6,13 +6,16 @@ import dev.covey.master.vpn.subscription.relay.RelayProtocol;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.LogoImages;
 import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,5 +125,44 @@ final class SubscriptionHttpTest {
         root.patch(SELF + "/users/ann", "{\"expiresAt\":\"2030-01-01T00:00:00Z\"}");
 
         assertThat(nobody.get(path(links()) + "?format=links").text()).contains("#Expired%20on%202030-01-01");
+    }
+
+    @Test
+    void noticesAreInTheClientsLanguageOrElseInTheDefault() {
+        root.patch(SELF, "{\"defaultLanguage\":\"ru\"}");
+        String path = path(links()) + "?format=sing-box";
+        assertThat(nobody.get(path + "&route=north").text()).contains("Этот маршрут сейчас недоступен");
+        root.patch(SELF + "/users/ann", "{\"deviceLimit\":1}");
+        assertThat(nobody.get(path).text()).contains("Нужно приложение");
+        root.patch(SELF + "/users/ann", "{\"expiresAt\":\"2030-01-01T00:00:00Z\"}");
+        assertThat(nobody.get(path).text()).contains("Подписка истекла 2030-01-01");
+
+        TestApiClient.Answer chinese =
+                nobody.with("Accept-Language", "zh-CN,en;q=0.5").get(path);
+        assertThat(chinese.text()).contains("订阅已到期：2030-01-01");
+        assertThat(chinese.header("Vary")).contains("Accept-Language");
+    }
+
+    @Test
+    void theLargestAnnouncementHeadersAndLogoReachTheClient() {
+        String announcement = "🎉".repeat(200);
+        String routing = "r".repeat(4061);
+        String logo = LogoImages.dataUrl("logo", Json.utf8("<svg/>" + " ".repeat(LogoImages.MAX_BYTES - 6)));
+        List<String> headers = List.of("routing: " + routing, "profile-update-interval: 6");
+        root.patch(SELF, Json.text(Map.of("announcement", announcement, "logo", logo, "subscriptionHeaders", headers)));
+
+        TestApiClient.Answer app = nobody.get(path(links()));
+        assertThat(app.header("Announce"))
+                .isEqualTo("base64:" + Base64.getEncoder().encodeToString(Json.utf8(announcement)));
+        assertThat(app.header("Routing")).isEqualTo(routing);
+        assertThat(app.response().headers().allValues("Profile-Update-Interval"))
+                .containsExactly("6");
+
+        TestApiClient.Answer page = nobody.get(path(links()) + "?format=html");
+        assertThat(page.text()).contains(announcement, logo);
+        assertThat(page.header("Content-Security-Policy")).endsWith("; img-src data:");
+        assertThat(page.header("Routing")).isEmpty();
+        assertThat(nobody.get("/sub/" + SubscriptionFixture.token(9)).header("Routing"))
+                .isEmpty();
     }
 }

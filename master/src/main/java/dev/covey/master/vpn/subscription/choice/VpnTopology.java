@@ -2,6 +2,7 @@ package dev.covey.master.vpn.subscription.choice;
 
 import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.BrandingSettings;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OwnClusterSpec;
@@ -30,6 +31,7 @@ import java.util.Optional;
 public record VpnTopology(
         String title,
         String supportUrl,
+        BrandingSettings branding,
         LinkOrigins origins,
         List<RoutePool> pools,
         SplitRouting split,
@@ -66,6 +68,7 @@ public record VpnTopology(
         return new VpnTopology(
                 cluster.map(VpnTopology::title).orElse("Covey"),
                 cluster.map(c -> c.spec().supportUrl()).orElse(""),
+                cluster.map(c -> c.spec().brandingSettings()).orElse(BrandingSettings.NONE),
                 LinkOrigins.of(resources, self),
                 pools,
                 SplitRouting.of(resources),

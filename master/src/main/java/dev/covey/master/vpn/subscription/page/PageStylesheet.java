@@ -11,27 +11,30 @@ final class PageStylesheet {
             *{box-sizing:border-box}
             body{margin:0;background:var(--paper);color:var(--ink);\
             font:16px/1.5 system-ui,sans-serif}
-            main{max-width:34rem;margin:0 auto;padding:1.25rem}
-            h1{font-size:1.5rem;margin:.5rem 0 1rem;overflow-wrap:anywhere}
+            main{max-width:34rem;margin:0 auto;padding:1.25rem;overflow-wrap:anywhere}
+            header{display:flex;align-items:center;gap:.75rem;margin:.5rem 0 1rem}
+            header img{flex:none;height:3rem;max-width:40%;object-fit:contain}
+            h1{font-size:1.5rem;margin:0}
             h2{font-size:1.1rem;margin:0 0 .5rem}
-            section,dl,.notice{background:var(--card);border:1px solid var(--edge);\
+            section,dl,.notice,.announcement{background:var(--card);border:1px solid var(--edge);\
             border-radius:.75rem;padding:1rem;margin:0 0 1rem}
             dl{display:grid;grid-template-columns:max-content 1fr;gap:.35rem 1rem}
             dt{color:var(--soft)}
-            dd{margin:0;overflow-wrap:anywhere}
+            dd{margin:0}
             progress{display:block;width:100%;accent-color:var(--accent)}
             svg{display:block;width:100%;max-width:18rem;margin:.75rem auto;border-radius:.5rem}
             .bars{max-width:none;margin-bottom:0;border-radius:0;border-bottom:1px solid var(--edge);fill:var(--accent)}
             .axis{display:flex;justify-content:space-between;margin-top:.25rem;font-size:.8rem;color:var(--soft)}
             .notice{font-weight:600;color:var(--warn)}
-            .link code{display:block;font-size:.8rem;overflow-wrap:anywhere;user-select:all;\
+            .announcement{border-color:var(--accent)}
+            .link code{display:block;direction:ltr;font-size:.8rem;user-select:all;\
             color:var(--soft)}
             .apps{display:flex;flex-wrap:wrap;gap:.5rem}
             .apps a{border:1px solid var(--edge);border-radius:.5rem;padding:.5rem .75rem}
             a{color:var(--accent);text-decoration:none}
             a:hover{text-decoration:underline}
             details{border-top:1px solid var(--edge)}
-            summary{cursor:pointer;padding:.75rem 0;overflow-wrap:anywhere}
+            summary{cursor:pointer;padding:.75rem 0}
             """;
 
     private PageStylesheet() {}

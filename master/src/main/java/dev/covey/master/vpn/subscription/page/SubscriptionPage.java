@@ -2,12 +2,15 @@ package dev.covey.master.vpn.subscription.page;
 
 import dev.covey.master.platform.qr.QrSvg;
 import dev.covey.master.vpn.subscription.format.ShareLinks;
+import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.AmountFormatter;
+import dev.covey.master.vpn.subscription.profile.ProfileBranding;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.UserStatus.State;
 import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
@@ -17,146 +20,188 @@ import java.util.List;
 /** Renders the subscription page as one self-contained HTML file without scripts. */
 public final class SubscriptionPage {
 
-    /** The content security policy under which it must be served: its own style, nothing else. */
-    public static final String POLICY = "default-src 'none'; style-src 'sha256-"
+    /** Allows the style of the page, and nothing else. */
+    static final String POLICY = "default-src 'none'; style-src 'sha256-"
             + Base64.getEncoder()
                     .encodeToString(Sha256Digests.sha256(PageStylesheet.SHEET.getBytes(StandardCharsets.UTF_8)))
             + "'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private SubscriptionPage() {}
+    private final StringBuilder page = new StringBuilder(16 * 1024);
+    private final MessageCatalog messages;
+
+    private SubscriptionPage(MessageCatalog messages) {
+        this.messages = messages;
+    }
+
+    /** Returns the content security policy under which the page of a profile must be served. */
+    public static String policy(SubscriptionProfile profile) {
+        return profile.branding().logo().isEmpty() ? POLICY : POLICY + "; img-src data:";
+    }
 
     /** The page of a subscription, as HTML 5 in UTF-8. */
-    public static String html(SubscriptionProfile profile) {
-        StringBuilder page = new StringBuilder(16 * 1024);
-        page.append("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
+    public static String html(SubscriptionProfile profile, MessageCatalog messages) {
+        return new SubscriptionPage(messages).render(profile);
+    }
+
+    private String render(SubscriptionProfile profile) {
+        page.append("<!doctype html>\n<html lang=\"").append(messages.language());
+        page.append("\" dir=\"").append(messages.direction()).append("\">\n<head>\n<meta charset=\"utf-8\">\n");
         page.append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
         page.append("<meta name=\"color-scheme\" content=\"light dark\">\n<title>");
         page.append(escaped(profile.title())).append("</title>\n<style>").append(PageStylesheet.SHEET);
         page.append("</style>\n</head>\n<body>\n<main>\n");
-        head(page, profile);
+        header(profile);
+        account(profile);
         if (profile.entries().getFirst() instanceof Notice notice) {
             page.append("<p class=\"notice\">").append(escaped(notice.name())).append("</p>\n");
         } else {
-            subscription(page, profile);
+            subscription(profile);
             // Share links would bypass the device limit.
             if (!profile.details().limitsDevices()) {
-                lines(page, profile.entries());
+                lines(profile.entries());
             }
-            alternatives(page, profile.urls().alternatives());
+            alternatives(profile.urls().alternatives());
         }
-        page.append(TrafficChart.html(profile.details().traffic()));
+        page.append(TrafficChart.html(profile.details().traffic(), messages));
         if (!profile.supportUrl().isEmpty()) {
-            support(page, profile.supportUrl());
+            support(profile.supportUrl());
         }
         return page.append("</main>\n</body>\n</html>\n").toString();
     }
 
-    private static void head(StringBuilder page, SubscriptionProfile profile) {
+    private void header(SubscriptionProfile profile) {
+        ProfileBranding branding = profile.branding();
+        page.append("<header>");
+        if (!branding.logo().isEmpty()) {
+            page.append("<img alt=\"\" src=\"").append(escaped(branding.logo())).append("\">");
+        }
+        page.append("<h1>").append(isolated(profile.title())).append("</h1></header>\n");
+        if (!branding.announcement().isEmpty()) {
+            page.append("<p class=\"announcement\" dir=\"auto\">");
+            page.append(escaped(branding.announcement())).append("</p>\n");
+        }
+    }
+
+    private void account(SubscriptionProfile profile) {
         AccountSummary account = profile.account();
-        page.append("<h1>").append(escaped(profile.title())).append("</h1>\n<dl>\n");
-        row(page, "Account", escaped(profile.user()));
-        row(page, "State", state(account.state()));
-        row(page, "Traffic", traffic(account));
-        if (profile.details().limitsDevices()) {
+        AccountDetails details = profile.details();
+        page.append("<dl>\n");
+        row(text("account.name"), isolated(profile.user()));
+        row(text("account.state"), state(account.state()));
+        row(text("account.traffic"), traffic(account));
+        if (details.limitsDevices()) {
             row(
-                    page,
-                    "Devices",
-                    profile.details().devices().size() + " of "
-                            + profile.details().deviceLimit());
+                    text("account.devices"),
+                    text("account.usedOfLimit", details.devices().size(), details.deviceLimit()));
         }
         row(
-                page,
-                "Expires",
+                text("account.expires"),
                 account.expiresAt()
                         .map(account::format)
-                        .orElse(account.state() == State.ON_HOLD ? "set at the first use" : "never"));
+                        .map(SubscriptionPage::isolated)
+                        .orElse(
+                                account.state() == State.ON_HOLD
+                                        ? text("account.expiresOnHold")
+                                        : text("account.expiresNever")));
 
         page.append("</dl>\n");
     }
 
-    private static String state(State state) {
+    private String state(State state) {
         return switch (state) {
-            case ACTIVE -> "active";
-            case ON_HOLD -> "starts with the first use";
-            case DISABLED -> "switched off";
-            case LIMITED -> "data used up";
-            case EXPIRED -> "expired";
+            case ACTIVE -> text("state.active");
+            case ON_HOLD -> text("state.onHold");
+            case DISABLED -> text("state.disabled");
+            case LIMITED -> text("state.limited");
+            case EXPIRED -> text("state.expired");
         };
     }
 
-    private static String traffic(AccountSummary account) {
-        String used = AmountFormatter.bytes(account.used());
+    private String traffic(AccountSummary account) {
+        String used = AmountFormatter.bytes(account.used(), messages);
         if (account.limit() == 0) {
-            return used + ", without limit";
+            return text("account.usedWithoutLimit", used);
         }
         long shown = Math.min(account.used(), account.limit());
-        return "%s of %s <progress aria-label=\"Used\" value=\"%d\" max=\"%d\"></progress>"
-                .formatted(used, AmountFormatter.bytes(account.limit()), shown, account.limit());
+        return text("account.usedOfLimit", used, AmountFormatter.bytes(account.limit(), messages))
+                + " <progress aria-label=\"%s\" value=\"%s\" max=\"%s\"></progress>"
+                        .formatted(text("account.used"), shown, account.limit());
     }
 
-    private static void subscription(StringBuilder page, SubscriptionProfile profile) {
-        page.append("<section>\n<h2>Add everything to your app</h2>\n");
-        page.append("<p>Scan the code, or tap your app. It stays up to date by itself.</p>\n");
-        code(page, profile.url());
+    private void subscription(SubscriptionProfile profile) {
+        page.append("<section>\n<h2>").append(text("subscription.title")).append("</h2>\n");
+        page.append("<p>").append(text("subscription.hint")).append("</p>\n");
+        code(profile.url());
         if (profile.details().limitsDevices()) {
-            page.append("<p>Your app must send a device id (HWID), as Happ does.</p>\n");
+            page.append("<p>").append(text("subscription.deviceId")).append("</p>\n");
         }
         page.append("<p class=\"apps\">");
         for (AppLink app : AppLink.values()) {
-            anchor(page, app.link(profile.url(), profile.title()), app.title());
+            anchor(app.link(profile.url(), profile.title()), app.title());
         }
         page.append("</p>\n</section>\n");
     }
 
-    private static void lines(StringBuilder page, List<ProfileEntry> entries) {
-        page.append("<section>\n<h2>Or add one server</h2>\n");
+    private void lines(List<ProfileEntry> entries) {
+        page.append("<section>\n<h2>").append(text("servers.title")).append("</h2>\n");
         for (ProfileEntry entry : entries) {
             if (entry instanceof Server) {
                 String link = ShareLinks.link(entry);
-                page.append("<details>\n<summary>").append(escaped(entry.name()));
+                page.append("<details>\n<summary>").append(isolated(entry.name()));
                 page.append("</summary>\n");
-                code(page, link);
+                code(link);
                 page.append("</details>\n");
             }
         }
         page.append("</section>\n");
     }
 
-    private static void alternatives(StringBuilder page, List<String> urls) {
+    private void alternatives(List<String> urls) {
         if (urls.isEmpty()) {
             return;
         }
-        page.append("<section>\n<h2>If this link stops working</h2>\n");
-        page.append("<p>Save these links. They lead to the same subscription.</p>\n");
+        page.append("<section>\n<h2>").append(text("alternatives.title")).append("</h2>\n");
+        page.append("<p>").append(text("alternatives.hint")).append("</p>\n");
         for (String url : urls) {
             page.append("<p class=\"link\"><code>").append(escaped(url)).append("</code></p>\n");
         }
         page.append("</section>\n");
     }
 
-    private static void code(StringBuilder page, String text) {
-        QrSvg.of(text).ifPresent(svg -> page.append(svg).append('\n'));
+    private void code(String text) {
+        QrSvg.of(text, text("subscription.qrCode"))
+                .ifPresent(svg -> page.append(svg).append('\n'));
         page.append("<p class=\"link\"><code>").append(escaped(text)).append("</code></p>\n");
     }
 
     /** Links the support URL only if its scheme is safe; otherwise shows it as text. */
-    private static void support(StringBuilder page, String url) {
+    private void support(String url) {
         page.append("<p class=\"support\">");
         if (url.matches("(?i)(https?://|mailto:|tg:).+")) {
-            anchor(page, url, "Get help");
+            anchor(url, messages.text("support.link"));
         } else {
-            page.append("Help: ").append(escaped(url));
+            page.append(text("support.text", messages.leftToRight(url)));
         }
         page.append("</p>\n");
     }
 
-    private static void anchor(StringBuilder page, String url, String title) {
+    private void anchor(String url, String title) {
         page.append("<a rel=\"noreferrer\" href=\"").append(escaped(url)).append("\">");
         page.append(escaped(title)).append("</a> ");
     }
 
-    private static void row(StringBuilder page, String term, String html) {
+    private void row(String term, String html) {
         page.append("<dt>").append(term).append("</dt><dd>").append(html).append("</dd>\n");
+    }
+
+    /** Returns a message as HTML. */
+    private String text(String key, Object... arguments) {
+        return escaped(messages.text(key, arguments));
+    }
+
+    /** Returns HTML for a text whose direction of writing may differ from that of the page. */
+    private static String isolated(String text) {
+        return "<bdi>" + escaped(text) + "</bdi>";
     }
 
     /** Escapes text for HTML content or a quoted attribute. */

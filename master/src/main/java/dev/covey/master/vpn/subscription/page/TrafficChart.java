@@ -1,7 +1,10 @@
 package dev.covey.master.vpn.subscription.page;
 
+import static dev.covey.master.vpn.subscription.page.SubscriptionPage.escaped;
+
 import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.master.vpn.subscription.profile.AmountFormatter;
+import dev.covey.model.language.MessageCatalog;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
@@ -13,7 +16,7 @@ final class TrafficChart {
     private TrafficChart() {}
 
     /** Returns a section of the page; empty without traffic. */
-    static String html(List<AccountDetails.DailyTraffic> days) {
+    static String html(List<AccountDetails.DailyTraffic> days, MessageCatalog messages) {
         LongSummaryStatistics all =
                 days.stream().mapToLong(AccountDetails.DailyTraffic::bytes).summaryStatistics();
         if (all.getSum() == 0) {
@@ -24,7 +27,7 @@ final class TrafficChart {
         for (int i = 0; i < days.size(); i++) {
             var each = days.get(i);
             if (each.bytes() > 0) {
-                String amount = AmountFormatter.bytes(each.bytes());
+                String amount = escaped(AmountFormatter.bytes(each.bytes(), messages));
                 long height = (long) Math.ceil((double) HEIGHT * each.bytes() / all.getMax());
                 bars.append("<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\"><title>%s: %s</title></rect>"
                         .formatted(i * DAY_WIDTH + 1, HEIGHT - height, DAY_WIDTH - 2, height, each.day(), amount));
@@ -33,20 +36,20 @@ final class TrafficChart {
         }
         return """
                 <section>
-                <h2>%s in the last %s days</h2>
+                <h2>%s</h2>
                 <svg class="bars" viewBox="0 0 %s %s" aria-hidden="true">%s</svg>
-                <p class="axis"><span>%s</span><span>peak %s</span><span>%s</span></p>
-                <details><summary>Day by day</summary><dl>%s</dl></details>
+                <p class="axis" dir="ltr"><span>%s</span><span dir="auto">%s</span><span>%s</span></p>
+                <details><summary>%s</summary><dl>%s</dl></details>
                 </section>
                 """.formatted(
-                        AmountFormatter.bytes(all.getSum()),
-                        days.size(),
-                        days.size() * DAY_WIDTH,
-                        HEIGHT,
-                        bars,
-                        days.getFirst().day(),
-                        AmountFormatter.bytes(all.getMax()),
-                        days.getLast().day(),
-                        list);
+                escaped(messages.text("chart.title", AmountFormatter.bytes(all.getSum(), messages), days.size())),
+                days.size() * DAY_WIDTH,
+                HEIGHT,
+                bars,
+                days.getFirst().day(),
+                escaped(messages.text("chart.peak", AmountFormatter.bytes(all.getMax(), messages))),
+                days.getLast().day(),
+                escaped(messages.text("chart.days")),
+                list);
     }
 }

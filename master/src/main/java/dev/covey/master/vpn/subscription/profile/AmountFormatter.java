@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.profile;
 
+import dev.covey.model.language.MessageCatalog;
 import java.util.Locale;
 
 /** Formats byte counts for VPN users. */
@@ -11,6 +12,11 @@ public final class AmountFormatter {
 
     /** Formats bytes in decimal units, such as {@code 1.5 GB}. */
     public static String bytes(long count) {
+        return bytes(count, MessageCatalog.ENGLISH);
+    }
+
+    /** Formats bytes with the units and the decimal separator of a language. */
+    public static String bytes(long count, MessageCatalog messages) {
         double amount = count;
         int unit = 0;
         while (amount >= 999.95 && unit < UNITS.length - 1) {
@@ -18,6 +24,7 @@ public final class AmountFormatter {
             unit++;
         }
         String digits = String.format(Locale.ROOT, unit == 0 ? "%.0f" : "%.1f", amount);
-        return digits.replaceFirst("\\.0$", "") + " " + UNITS[unit];
+        String number = digits.replaceFirst("\\.0$", "").replace(".", messages.text("decimalSeparator"));
+        return messages.text("unit." + UNITS[unit], number);
     }
 }

@@ -22,7 +22,8 @@ public record SubscriptionProfile(
         AccountSummary account,
         List<ProfileEntry> entries,
         AccountDetails details,
-        SplitRouting split)
+        SplitRouting split,
+        ProfileBranding branding)
         implements SubscriptionProfileBuilder.With {
 
     /** Creates a profile without details. */
@@ -33,7 +34,16 @@ public record SubscriptionProfile(
             String user,
             AccountSummary account,
             List<ProfileEntry> entries) {
-        this(title, supportUrl, urls, user, account, entries, AccountDetails.NONE, SplitRouting.NONE);
+        this(
+                title,
+                supportUrl,
+                urls,
+                user,
+                account,
+                entries,
+                AccountDetails.NONE,
+                SplitRouting.NONE,
+                ProfileBranding.NONE);
     }
 
     /** Copies the list. */
@@ -55,14 +65,12 @@ public record SubscriptionProfile(
     }
 
     /** Returns a copy with the servers of one route, or with a notice if it has none. */
-    public SubscriptionProfile onlyRoute(String name) {
+    public SubscriptionProfile onlyRoute(String name, ProfileEntry.Notice unavailable) {
         List<ProfileEntry> kept = entries.stream()
                 .filter(entry -> entry instanceof ProfileEntry.Notice
                         || split.policyOf(entry.name()).route().equals(name))
                 .toList();
-        return kept.isEmpty()
-                ? withNotice(new ProfileEntry.Notice("This route is not available now"))
-                : withEntries(kept);
+        return kept.isEmpty() ? withNotice(unavailable) : withEntries(kept);
     }
 
     /**

@@ -49,6 +49,7 @@ public final class ProfileCache {
     private final Path directory;
     private final int capacity;
     private final SplitListCache lists;
+    private final LogoCache logo;
     private final InstantSource clock;
     private final RandomSource random;
 
@@ -63,6 +64,7 @@ public final class ProfileCache {
         this.directory = directory;
         this.capacity = capacity;
         this.lists = new SplitListCache(directory.resolve("lists"));
+        this.logo = new LogoCache(directory.resolve("logo.json"));
         this.clock = clock;
         this.random = random;
         try {
@@ -89,7 +91,7 @@ public final class ProfileCache {
     synchronized void put(String token, RelayedProfile profile, long revision) {
         String hash = BearerTokens.hash(token);
         if (read(token, REWRITE_AFTER)
-                .filter(old -> givesSameAccess(old, profile))
+                .filter(old -> differsOnlyInUsage(old, profile))
                 .isPresent()) {
             return;
         }
@@ -120,9 +122,14 @@ public final class ProfileCache {
         return lists;
     }
 
+    LogoCache logo() {
+        return logo;
+    }
+
     /** Deletes all copies. */
     public synchronized void clear() {
         List.copyOf(revisions.keySet()).forEach(this::remove);
+        logo.put("");
     }
 
     /** Returns the hashes of all copies, each with the revision at which it was last valid. */
@@ -134,9 +141,12 @@ public final class ProfileCache {
         hashes.forEach(hash -> revisions.replace(hash, revision));
     }
 
-    private static boolean givesSameAccess(RelayedProfile one, RelayedProfile other) {
+    private static boolean differsOnlyInUsage(RelayedProfile one, RelayedProfile other) {
         return one.servers().equals(other.servers())
                 && one.split().equals(other.split())
+                && one.title().equals(other.title())
+                && one.supportUrl().equals(other.supportUrl())
+                && one.branding().equals(other.branding())
                 && one.urls().equals(other.urls())
                 && one.details()
                         .map(AccountDetails::deviceLimit)

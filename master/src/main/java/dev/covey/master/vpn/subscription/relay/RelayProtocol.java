@@ -27,16 +27,24 @@ public final class RelayProtocol {
 
     private RelayProtocol() {}
 
-    /** Asks for the profile of a token. Nodes of earlier versions name no client. */
-    public record LookupRequest(String token, Optional<SubscriptionClient> client) {
+    /**
+     * Asks for the profile of a token. Nodes of earlier versions name no client.
+     *
+     * @param logoHash the {@link String#hashCode} of the logo that the node has; absent from nodes of 0.1.0
+     */
+    public record LookupRequest(String token, Optional<SubscriptionClient> client, Optional<Integer> logoHash) {
         @Override
         public String toString() {
             return "LookupRequest";
         }
     }
 
-    /** The profile at a revision of the store; absent if the token belongs to nobody. */
-    public record LookupReply(long revision, Optional<RelayedProfile> profile) {}
+    /**
+     * The profile at a revision of the store; absent if the token belongs to nobody.
+     *
+     * @param logo the seller's logo, if the node has a different logo; an empty text if the seller has removed it
+     */
+    public record LookupReply(long revision, Optional<RelayedProfile> profile, Optional<String> logo) {}
 
     /** Asks whether any user has changed since a revision, and which token hashes are invalid. */
     public record CheckRequest(long since, List<String> hashes) {

@@ -3,6 +3,7 @@ package dev.covey.master.vpn.subscription.relay;
 import dev.covey.master.platform.auth.SecretIndex;
 import dev.covey.master.vpn.subscription.SubscriptionClient;
 import dev.covey.master.vpn.subscription.SubscriptionService;
+import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckReply;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupReply;
@@ -13,17 +14,18 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
+import java.util.Optional;
 
 /** The master's end of the {@link RelayProtocol}. Thread-safe; a lookup may block. */
 public record RelayResponder(SubscriptionService subscriptions) {
 
     /** Looks up the profile of a token. */
     public LookupReply lookup(StoreView view, LookupRequest request) {
-        return new LookupReply(
-                view.revision(),
-                subscriptions
-                        .find(view, request.token(), request.client().orElse(SubscriptionClient.UNKNOWN))
-                        .map(RelayedProfile::of));
+        Optional<SubscriptionProfile> profile =
+                subscriptions.find(view, request.token(), request.client().orElse(SubscriptionClient.UNKNOWN));
+        Optional<String> logo = profile.map(found -> found.branding().logo());
+        boolean outdated = request.logoHash().isPresent() && !request.logoHash().equals(logo.map(String::hashCode));
+        return new LookupReply(view.revision(), profile.map(RelayedProfile::of), logo.filter(_ -> outdated));
     }
 
     /** Looks up a split list. */

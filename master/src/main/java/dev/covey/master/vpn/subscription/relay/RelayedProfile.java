@@ -4,9 +4,11 @@ import dev.covey.master.vpn.split.SplitPolicy;
 import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
+import dev.covey.master.vpn.subscription.profile.ProfileBranding;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileUrls;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import dev.covey.model.SinceLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * A {@link SubscriptionProfile} with its entries split by type, so that it can be read from JSON. It only names its
- * split lists.
+ * split lists, and leaves the logo to the {@link LogoCache}.
  */
 public record RelayedProfile(
         String title,
@@ -25,7 +27,8 @@ public record RelayedProfile(
         List<ProfileEntry.Server> servers,
         List<ProfileEntry.Notice> notices,
         Optional<AccountDetails> details,
-        Optional<Map<String, SplitPolicy>> split) {
+        Optional<Map<String, SplitPolicy>> split,
+        @SinceLevel(2) Optional<ProfileBranding> branding) {
 
     static RelayedProfile of(SubscriptionProfile profile) {
         return new RelayedProfile(
@@ -37,7 +40,8 @@ public record RelayedProfile(
                 entries(profile, ProfileEntry.Server.class),
                 entries(profile, ProfileEntry.Notice.class),
                 Optional.of(profile.details()),
-                Optional.of(profile.split().policies()));
+                Optional.of(profile.split().policies()),
+                Optional.of(profile.branding().withLogo("")));
     }
 
     SubscriptionProfile toProfile() {
@@ -51,7 +55,8 @@ public record RelayedProfile(
                 account,
                 entries,
                 details.orElse(AccountDetails.NONE),
-                new SplitRouting(split.orElse(Map.of()), Map.of()));
+                new SplitRouting(split.orElse(Map.of()), Map.of()),
+                branding.orElse(ProfileBranding.NONE));
     }
 
     private static <T> List<T> entries(SubscriptionProfile profile, Class<T> type) {

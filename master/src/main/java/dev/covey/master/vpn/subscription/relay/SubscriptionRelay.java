@@ -46,7 +46,7 @@ public final class SubscriptionRelay {
             return SubscriptionResponse.notFound();
         }
         SubscriptionClient client = SubscriptionClient.of(request);
-        Optional<LookupReply> reply = lookup(new LookupRequest(token, Optional.of(client)));
+        Optional<LookupReply> reply = lookup(token, client);
         if (reply.isEmpty()) {
             // Only a master can say whether there is room for a device.
             return cache.get(token)
@@ -67,9 +67,9 @@ public final class SubscriptionRelay {
 
     /** Keeps no copy, because a panel's token can be too short to encrypt one with. */
     private SubscriptionResponse answerImportedUrl(SubscriptionRequest request) {
-        return lookup(new LookupRequest(request.token(), Optional.of(SubscriptionClient.of(request))))
+        return lookup(request.token(), SubscriptionClient.of(request))
                 .map(reply -> reply.profile()
-                        .map(found -> SubscriptionService.render(request, found.toProfile()))
+                        .map(found -> SubscriptionService.render(request, withLogo(found)))
                         .orElseGet(SubscriptionResponse::notFound))
                 .orElseGet(SubscriptionRelay::unavailable);
     }
@@ -99,8 +99,13 @@ public final class SubscriptionRelay {
         }
     }
 
-    private SubscriptionProfile withLists(RelayedProfile relayed, Function<String, Optional<DestinationSet>> fetch) {
+    private SubscriptionProfile withLogo(RelayedProfile relayed) {
         SubscriptionProfile profile = relayed.toProfile();
+        return profile.withBranding(profile.branding().withLogo(cache.logo().get()));
+    }
+
+    private SubscriptionProfile withLists(RelayedProfile relayed, Function<String, Optional<DestinationSet>> fetch) {
+        SubscriptionProfile profile = withLogo(relayed);
         return profile.withSplit(cache.lists().complete(profile.split().policies(), fetch));
     }
 
@@ -113,7 +118,7 @@ public final class SubscriptionRelay {
         return masters.call(RelayProtocol.CHECK, new CheckRequest(since, hashes), CheckReply.class);
     }
 
-    private Optional<LookupReply> lookup(LookupRequest request) {
+    private Optional<LookupReply> lookup(String token, SubscriptionClient client) {
         try {
             if (!lookups.tryAcquire(1, TimeUnit.SECONDS)) {
                 return Optional.empty();
@@ -123,7 +128,11 @@ public final class SubscriptionRelay {
             return Optional.empty();
         }
         try {
-            return masters.call(RelayProtocol.LOOKUP, request, LookupReply.class);
+            var request = new LookupRequest(
+                    token, Optional.of(client), Optional.of(cache.logo().get().hashCode()));
+            Optional<LookupReply> reply = masters.call(RelayProtocol.LOOKUP, request, LookupReply.class);
+            reply.flatMap(LookupReply::logo).ifPresent(cache.logo()::put);
+            return reply;
         } finally {
             lookups.release();
         }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.vpn.subscription.GoldenFiles;
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
+import dev.covey.master.vpn.subscription.profile.ProfileBranding;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileUrls;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.UserStatus.State;
 import dev.covey.pki.Sha256Digests;
@@ -40,6 +42,10 @@ class SubscriptionPageTest {
                 List.of(entries));
     }
 
+    private static String html(SubscriptionProfile profile) {
+        return SubscriptionPage.html(profile, MessageCatalog.ENGLISH);
+    }
+
     private static ProfileEntry server(String name) {
         InboundEndpoint endpoint =
                 new InboundEndpoint("192.0.2.1", 443, "s.example", SubscriptionFixture.PUBLIC_KEY, "ab");
@@ -49,7 +55,7 @@ class SubscriptionPageTest {
     @Test
     void thePageMatchesTheGoldenFile() {
         SubscriptionProfile profile = profile("Village VPN", "mailto:help@example.com", server("🇩🇪 Berlin"));
-        String html = SubscriptionPage.html(profile);
+        String html = html(profile);
 
         GoldenFiles.assertSame("page.html", html.replaceAll(" d=\"[^\"]*\"", " d=\"…\""));
     }
@@ -58,30 +64,37 @@ class SubscriptionPageTest {
     void thePageOfAUserWithoutServersMatchesTheGoldenFile() {
         SubscriptionProfile profile = profile("Village VPN", "", new ProfileEntry.Notice("Expired on 2030-01-31"));
 
-        GoldenFiles.assertSame("page-notice.html", SubscriptionPage.html(profile));
+        GoldenFiles.assertSame("page-notice.html", html(profile));
     }
 
     @Test
     void htmlInTextIsEscaped() {
-        String html = SubscriptionPage.html(profile(EVIL, EVIL, server(EVIL)));
+        String html = html(profile(EVIL, EVIL, server(EVIL)));
 
         assertThat(html).doesNotContain("<img").doesNotContain("onerror=\"");
-        assertThat(SubscriptionPage.html(profile(EVIL, "", new ProfileEntry.Notice(EVIL))))
-                .doesNotContain("<img");
+        assertThat(html(profile(EVIL, "", new ProfileEntry.Notice(EVIL)))).doesNotContain("<img");
+    }
+
+    @Test
+    void theAnnouncementAndTheLogoAreEscaped() {
+        var branding = new ProfileBranding("", EVIL, EVIL, List.of());
+
+        assertThat(html(profile("t", "", server("s")).withBranding(branding)))
+                .containsOnlyOnce("<img")
+                .doesNotContain("onerror=\"");
     }
 
     @Test
     void onlySafeUrlSchemesBecomeLinks() {
-        assertThat(SubscriptionPage.html(profile("t", "javascript:alert(1)", server("s"))))
+        assertThat(html(profile("t", "javascript:alert(1)", server("s"))))
                 .contains("Help: javascript:alert(1)")
                 .doesNotContain("href=\"javascript");
-        assertThat(SubscriptionPage.html(profile("t", "https://help.example/", server("s"))))
-                .contains("href=\"https://help.example/\"");
+        assertThat(html(profile("t", "https://help.example/", server("s")))).contains("href=\"https://help.example/\"");
     }
 
     @Test
     void thePolicyAllowsTheStyleOfThePageAndNothingElse() {
-        String html = SubscriptionPage.html(profile("t", "", server("s")));
+        String html = html(profile("t", "", server("s")));
         String style = html.replaceAll("(?s).*<style>(.*)</style>.*", "$1");
         String hash = Base64.getEncoder().encodeToString(Sha256Digests.sha256(style.getBytes(StandardCharsets.UTF_8)));
 
@@ -91,7 +104,7 @@ class SubscriptionPageTest {
 
     @Test
     void everyElementThatIsOpenedIsClosed() {
-        String html = SubscriptionPage.html(profile("t", "tg:covey", server("a"), server("b")));
+        String html = html(profile("t", "tg:covey", server("a"), server("b")));
         for (String tag : List.of("main", "section", "dl", "details", "p", "a", "svg", "code")) {
             long opened =
                     Pattern.compile("<" + tag + "[ >]").matcher(html).results().count();
