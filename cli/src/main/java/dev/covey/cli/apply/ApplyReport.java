@@ -46,6 +46,11 @@ final class ApplyReport {
     }
 
     private static String text(JsonNode value) {
+        // An encoded logo would fill several screens.
+        if (value.isString() && value.asString().startsWith("data:image/")) {
+            return CellFormatter.quoted(value.toString());
+        }
+
         return value.isString() && value.asString().equals(ExternalValues.HIDDEN) ? value.asString() : value.toString();
     }
 

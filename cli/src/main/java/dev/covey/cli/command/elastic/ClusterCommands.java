@@ -13,6 +13,7 @@ import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.command.WaitOptions;
+import dev.covey.cli.command.cluster.BrandingOptions;
 import dev.covey.cli.command.cluster.ClusterDeleteCommand;
 import dev.covey.cli.command.cluster.ClusterLinkOptions;
 import dev.covey.cli.command.cluster.ExposureOptions;
@@ -434,6 +435,7 @@ public final class ClusterCommands {
             @Mixin GlobalOptions options,
             @Mixin ElasticOptions elastic,
             @Mixin ExposureOptions exposure,
+            @Mixin BrandingOptions branding,
             @Mixin FailoverOptions failover,
             @Mixin ConfirmOption confirm,
             @Parameters(
@@ -479,6 +481,7 @@ public final class ClusterCommands {
                 .guestAllowedNetworks(ApiRequests.withoutEmpty(guestNetworks))
                 .operatorAddresses(ApiRequests.withoutEmpty(operatorAddresses));
         exposure.addTo(body);
+        branding.addTo(body);
         failover.addTo(body);
         ApiClient client = confirm.client(options);
         String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
