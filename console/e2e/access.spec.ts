@@ -22,6 +22,7 @@ const PAGES = [
   "/clusters/self/notifications",
   "/settings",
   "/settings/cluster",
+  "/settings/subscriptions",
   "/settings/administrators",
   "/settings/tokens",
   "/settings/join-strings",

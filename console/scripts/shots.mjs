@@ -55,6 +55,7 @@ const PAGES = [
   ["notifications", "/clusters/self/notifications"],
   ["settings", "/settings"],
   ["settings-cluster", "/settings/cluster"],
+  ["settings-subscriptions", "/settings/subscriptions"],
   ["settings-alerts", "/settings/alerts"],
   ["settings-admins", "/settings/administrators"],
   ["settings-tokens", "/settings/tokens"],

@@ -28,6 +28,7 @@ export const SETTINGS: NavEntry = { to: "/settings", label: "Settings", icon: Se
 export const SETTINGS_TABS = [
   { to: "/settings", label: "Password", own: true },
   { to: "/settings/cluster", label: "Cluster" },
+  { to: "/settings/subscriptions", label: "Subscriptions" },
   { to: "/settings/alerts", label: "Alerts" },
   { to: "/settings/administrators", label: "Administrators", own: true },
   { to: "/settings/tokens", label: "API tokens", own: true },

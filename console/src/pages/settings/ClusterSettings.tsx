@@ -44,14 +44,6 @@ function Form({ self }: { self: Cluster }) {
         reason={form.dirty ? undefined : "Nothing is changed yet."}
       >
         <form.Text name="name" label="Name" hint="You can rename the cluster at any time." />
-        <form.Text name="profileTitle" label="Profile title" optional help />
-        <form.Text
-          name="supportUrl"
-          label="Support address"
-          optional
-          placeholder="https://help.example.org"
-          help
-        />
         <form.Text name="timeZone" label="Time zone" help />
         <form.Text
           name="subscriptionUrls"

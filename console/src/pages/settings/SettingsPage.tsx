@@ -20,6 +20,7 @@ import { PublicCertificate } from "./PublicCertificate";
 import { Repair } from "./Repair";
 import { LoginPolicy, SecondFactor } from "./SecondFactor";
 import styles from "./SettingsPage.module.css";
+import { Subscriptions } from "./Subscriptions";
 import { Syslog } from "./Syslog";
 import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
@@ -89,6 +90,7 @@ export default function SettingsPage() {
             </>
           }
         />
+        <Route path="subscriptions" element={<Subscriptions />} />
         <Route path="tokens" element={<Tokens />} />
         <Route path="join-strings" element={<JoinStrings />} />
         <Route

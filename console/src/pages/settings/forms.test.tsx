@@ -61,3 +61,29 @@ test("a refusal that recommends a command links to the page for it", async ({
   await dialogOf(page).getByRole("link", { name: "Certificates" }).click();
   await expect(page).toHaveURL(/settings\/certificates/);
 });
+
+test("a logo and custom headers are saved, and the logo is removed", async ({
+  page,
+  network,
+  enter,
+}) => {
+  await enter("/settings/subscriptions");
+  const save = page.getByRole("button", { name: "Save" });
+  await page.getByLabel("Logo").setInputFiles([new File(["x".repeat(40_000)], "big.png")]);
+  await expect(page.getByText(/larger than 32 KiB/)).toBeVisible();
+  await page
+    .getByLabel("Logo")
+    .setInputFiles([new File(["<svg/>"], "a.svg", { type: "image/svg+xml" })]);
+  await expect(page.getByRole("button", { name: "Remove logo" })).toBeVisible();
+  await page.getByText("Advanced").click();
+  await page.getByLabel("Custom headers").fill("a: b, c\nd: e");
+  await save.click();
+  await expect(save).toHaveAccessibleDescription(/Nothing is changed/);
+  await page.getByRole("button", { name: "Remove logo" }).click();
+  await save.click();
+  await expect(save).toHaveAccessibleDescription(/Nothing is changed/);
+  expect(network.bodies("PATCH")).toEqual([
+    { logo: "data:image/svg+xml;base64,PHN2Zy8+", subscriptionHeaders: ["a: b, c", "d: e"] },
+    { logo: "" },
+  ]);
+});
