@@ -6,12 +6,26 @@ pictures=(map:console cluster:demo-site)
 
 find_chromium() { command -v "${CHROMIUM:-chromium-headless-shell}" || command -v chromium; }
 
-dev_screenshots() {
-    local node facts picture shots=$root/build/screenshots
-    is_root || die "The pictures show the demo's site, so they need root."
+need_chromium() {
     CHROMIUM=$(find_chromium || { apt_install chromium >&2 && find_chromium; }) ||
         die "The pictures need Chromium."
     export CHROMIUM
+}
+
+# Makes pictures of the subscription page in each language. Needs no cluster.
+page_screenshots() {
+    local node
+    need_chromium
+    [ -n "$(fc-list :lang=zh-cn)" ] || apt_install fonts-wqy-microhei
+    node=$(find_node || get_node) && in_console && "$root/dev" test TranslatedPagesTest &&
+        "$node/node" "$root/console/scripts/subscription-shots.mjs" \
+            "$root/master/target/subscription-pages" "$root/build/screenshots"
+}
+
+dev_screenshots() {
+    local node facts picture shots=$root/build/screenshots
+    is_root || die "The pictures show the demo's site, so they need root."
+    need_chromium
     have podman && have haproxy && have busybox || apt_install podman runc haproxy busybox-static
     node=$(find_node || get_node) && in_console || return 1
 
