@@ -884,6 +884,8 @@ export interface CreateWebhookRequest {
   audit?: boolean;
   users?: boolean;
   types?: string[];
+  telegramChat?: string;
+  telegramTopic?: number;
   labels?: Record<string, string | null>;
 }
 
@@ -3082,6 +3084,8 @@ export interface UpdateWebhookRequest {
   audit?: boolean;
   users?: boolean;
   types?: string[];
+  telegramChat?: string;
+  telegramTopic?: number;
   labels?: Record<string, string | null>;
 }
 
@@ -3261,6 +3265,8 @@ export interface Webhook {
   audit: boolean;
   users: boolean;
   types: string[];
+  telegramChat: string;
+  telegramTopic: number;
   delivery: {
     failures: number;
     error: string;
@@ -6027,11 +6033,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "url": {
       type: "string",
-      description: "Where messages are posted. Only its host is shown afterwards, because the rest is often secret.",
+      description: "Where messages are posted. Only its host is shown afterwards, because the rest is often secret. For Telegram, the address of the Bot API, which defaults to https://api.telegram.org.",
     },
     "secret": {
       type: "string",
-      description: "What messages are signed with: whsec_ and 24-64 bytes in base64.",
+      description: "What messages are signed with: whsec_ and 24-64 bytes in base64. For Telegram, the bot's token.",
     },
     "events": {
       type: "boolean",
@@ -6059,17 +6065,29 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: [],
       description: "The only types of message that it receives, such as node_lost or audit.user.*. Empty for all.",
     },
+    "telegramChat": {
+      type: "string",
+      default: "",
+      description: "The Telegram chat to which a bot sends the messages: its numeric id, or a public @name.",
+    },
+    "telegramTopic": {
+      type: "integer",
+      minimum: 0,
+      maximum: 2147483647,
+      default: 0,
+      description: "The id of a topic in that Telegram chat; 0 for none.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateWebhookRequest: {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
     "url": {
       type: "string",
-      description: "Where messages are posted. Only its host is shown afterwards, because the rest is often secret.",
+      description: "Where messages are posted. Only its host is shown afterwards, because the rest is often secret. For Telegram, the address of the Bot API, which defaults to https://api.telegram.org.",
     },
     "secret": {
       type: "string",
-      description: "What messages are signed with: whsec_ and 24-64 bytes in base64.",
+      description: "What messages are signed with: whsec_ and 24-64 bytes in base64. For Telegram, the bot's token.",
     },
     "events": {"type":"boolean","description":"Whether it receives the cluster's events."},
     "severity": {
@@ -6085,6 +6103,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "types": {
       type: "array",
       description: "The only types of message that it receives, such as node_lost or audit.user.*. Empty for all.",
+    },
+    "telegramChat": {
+      type: "string",
+      description: "The Telegram chat to which a bot sends the messages: its numeric id, or a public @name.",
+    },
+    "telegramTopic": {
+      type: "integer",
+      minimum: 0,
+      maximum: 2147483647,
+      description: "The id of a topic in that Telegram chat; 0 for none.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },

@@ -75,6 +75,21 @@ test("mail is set up and tested", async ({ page, enter }) => {
   await expect(send).toHaveAttribute("aria-disabled", "true");
 });
 
+test("a Telegram chat is set up with a bot's token", async ({ page, enter }) => {
+  await enter("/settings/alerts");
+  await page.getByRole("button", { name: "New webhook" }).click();
+  await dialogOf(page).getByLabel("Name").fill("ops");
+  await dialogOf(page).getByLabel("Receiver").click();
+  await page.getByRole("option", { name: "Telegram chat" }).click();
+  await dialogOf(page)
+    .getByLabel("Bot token")
+    .fill(`4711:${"x".repeat(35)}`);
+  await dialogOf(page).getByLabel("Chat id").fill("-100123");
+  await dialogOf(page).getByLabel("Bot API address").fill("http://127.0.0.1:9");
+  await page.getByRole("button", { name: "Create webhook" }).click();
+  await expect(page.getByRole("row", { name: /ops/ })).toContainText("127.0.0.1");
+});
+
 test("a webhook is set up, and its secret is shown once", async ({ page, enter }) => {
   await enter("/settings/alerts");
   await page.getByRole("button", { name: "New webhook" }).click();

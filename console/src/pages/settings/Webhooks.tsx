@@ -4,13 +4,16 @@ import { call, sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { CreateWebhookRequest, Webhook } from "~/api/schema";
+import { COUNT_OR_NONE } from "~/forms/codecs";
 import { FormDialog } from "~/forms/FormDialog";
+import { REQUIRED } from "~/forms/request";
 import { usePost } from "~/forms/useCreate";
 import { usePatch } from "~/forms/useEdit";
 import { useEditForm, useEnclosingForm, useForm } from "~/forms/useForm";
 import { type Closes, editAction, removeAtOnce } from "~/kinds/kind";
 import { kindPages } from "~/kinds/kindPages";
 import { useList } from "~/live/useList";
+import { FieldRow } from "~/ui/Field";
 import { showToast, warn } from "~/ui/toasts";
 import { day } from "~/util/time";
 import { Once } from "./Once";
@@ -18,7 +21,7 @@ import { Once } from "./Once";
 export const { List: Webhooks, Item } = kindPages<Webhook>({
   noun: "Webhook",
   title: "Webhooks",
-  text: "Send events to a pager, a chat or a shop, signed according to Standard Webhooks.",
+  text: "Send events to Telegram, or as signed messages to a pager, a chat or a shop.",
   empty: "No webhook yet.",
   path: "/settings/webhooks",
   home: "/settings/alerts",
@@ -58,11 +61,12 @@ function sendTest(webhook: Webhook) {
 function NewWebhook({ onClose }: Closes) {
   const [secret] = useState(newSecret);
   const [created, setCreated] = useState(false);
-  const form = useForm("CreateWebhookRequest");
+  const form = useForm("CreateWebhookRequest", {}, { receiver: "http" });
+  const telegram = form.values.receiver === "telegram";
   const send = sender("POST", apiPath("webhooks"));
   const action = usePost(
-    (body: CreateWebhookRequest, id: string) => send({ ...body, secret }, id),
-    () => setCreated(true),
+    (body: CreateWebhookRequest, id: string) => send(telegram ? body : { ...body, secret }, id),
+    () => (telegram ? onClose() : setCreated(true)),
   );
   return created ? (
     <Once
@@ -81,7 +85,16 @@ function NewWebhook({ onClose }: Closes) {
       action={action}
       onClose={onClose}
     >
-      <WebhookFields placeholder="https://alerts.example.org/covey" />
+      <form.Text name="name" label="Name" />
+      <form.Select
+        name="receiver"
+        label="Receiver"
+        choices={[
+          { value: "http", label: "HTTP server" },
+          { value: "telegram", label: "Telegram chat" },
+        ]}
+      />
+      <WebhookFields telegram={telegram} />
     </FormDialog>
   );
 }
@@ -98,17 +111,51 @@ function EditWebhook({ item, onClose }: Closes & { item: Webhook }) {
       action={edit}
       onClose={onClose}
     >
-      <WebhookFields placeholder={`Unchanged, at ${item.host}`} />
+      <form.Text name="name" label="Name" />
+      <WebhookFields telegram={item.telegramChat !== ""} host={item.host} />
     </FormDialog>
   );
 }
 
-function WebhookFields({ placeholder }: { placeholder: string }) {
+/** `host` is that of an existing webhook, whose URL and secret stay unless they are typed again. */
+function WebhookFields({ telegram, host }: { telegram: boolean; host?: string }) {
   const form = useEnclosingForm<"UpdateWebhookRequest">();
+  const unchanged = host && `Unchanged, at ${host}`;
   return (
     <>
-      <form.Text name="name" label="Name" />
-      <form.Text name="url" label="URL" placeholder={placeholder} help />
+      {telegram ? (
+        <>
+          <form.Text
+            name="secret"
+            label="Bot token"
+            type="password"
+            autoComplete="off"
+            placeholder={host ? "Unchanged" : "From @BotFather"}
+          />
+          <FieldRow>
+            <form.Text
+              name="telegramChat"
+              label="Chat id"
+              placeholder="-1001234567890"
+              validate={(chat) => (chat === "" ? REQUIRED : undefined)}
+            />
+            <form.Text name="telegramTopic" label="Topic id" as={COUNT_OR_NONE} optional />
+          </FieldRow>
+          <form.Text
+            name="url"
+            label="Bot API address"
+            placeholder={unchanged ?? "https://api.telegram.org"}
+            optional
+          />
+        </>
+      ) : (
+        <form.Text
+          name="url"
+          label="URL"
+          placeholder={unchanged ?? "https://alerts.example.org/covey"}
+          hint="Only the host is shown afterwards, because the rest is often secret."
+        />
+      )}
       <form.Check name="events" label="Send the cluster's events" />
       <form.Select name="severity" label="Lowest severity" />
       <form.Check name="audit" label="Send the audit log" />

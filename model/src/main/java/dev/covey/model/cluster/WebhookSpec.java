@@ -9,7 +9,7 @@ import dev.covey.model.SealedSecret;
  *
  * @param settings as stored, they have neither the URL nor the secret
  * @param host the URL's host, for display
- * @param target the URL and the signing secret, separated by a space; sealed for the webhook's row
+ * @param target the URL and the signing secret or bot token, separated by a space; sealed for the webhook's row
  */
 public record WebhookSpec(WebhookSettings settings, String host, SealedSecret target) implements ResourceSpec {
     /** The most webhooks in a cluster. Each may have a backlog of messages in the store. */

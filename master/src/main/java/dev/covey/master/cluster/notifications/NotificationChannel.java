@@ -2,6 +2,7 @@ package dev.covey.master.cluster.notifications;
 
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
+import dev.covey.model.Problem;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.AuditSpec;
 import dev.covey.model.cluster.CoreKinds;
@@ -135,9 +136,15 @@ record NotificationChannel(
         return event.reason().equals(failureReason) && event.subject().equals(receiver.subject());
     }
 
-    /** Records a failure. Consecutive failures emit one event. */
+    /** Records a failure. Consecutive failures emit one event. A request to slow down is not a failure. */
     ReconcilePlan failed(
-            String row, Receiver receiver, NotificationCursor cursor, String cause, ReconcileContext context) {
+            String row, Receiver receiver, NotificationCursor cursor, Problem problem, ReconcileContext context) {
+        String cause = problem.message();
+        if (problem instanceof Problem.Unavailable(var _, var pause)) {
+            NotificationCursor paused = cursor.postponed(cause, context.time().plus(pause));
+            return ReconcilePlan.of(context.newTransaction().put(row, paused), "the receiver is busy")
+                    .withRequeueAfter(pause);
+        }
         List<Duration> delays = pacing().retryDelays();
         Duration delay = delays.get(Math.min(cursor.failures(), delays.size() - 1));
         TransactionBuilder builder = context.newTransaction();

@@ -70,4 +70,8 @@ record NotificationCursor(
     NotificationCursor failed(String why, Instant retryAt) {
         return new NotificationCursor(delivered, "", "", failures + 1, why, retryAt, deliveredAt, generation);
     }
+
+    NotificationCursor postponed(String why, Instant retryAt) {
+        return new NotificationCursor(delivered, "", "", failures, why, retryAt, deliveredAt, generation);
+    }
 }

@@ -130,7 +130,7 @@ public final class OutboxController implements Controller {
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
                 var receiver = NotificationChannel.Receiver.of(webhook, "a user's event", _ -> true);
-                return NotificationChannel.WEBHOOK.failed(row, receiver, cursor, problem.message(), context);
+                return NotificationChannel.WEBHOOK.failed(row, receiver, cursor, problem, context);
             }
         }
         return ReconcilePlan.NOTHING.with(delivery(webhook.id(), cursor.sending(), context));

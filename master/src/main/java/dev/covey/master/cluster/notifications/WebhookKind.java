@@ -35,8 +35,9 @@ public record WebhookKind(StoreSealer seals) {
                 .afterCreation("Try it with: covey webhook test %s")
                 .delete("Deletes a webhook, and the messages that wait for it.")
                 .columns(
-                        "Manages the webhooks that receive events.",
+                        "Manages the webhooks and Telegram chats that receive events.",
                         Column.of("Host", "host"),
+                        Column.of("Telegram chat", "telegramChat").detail(),
                         Column.text("Receives", "[{events:events/} from {severity}][ {audit:audit/}][ {users:users/}]"),
                         Column.of("Types", "types").orElse("all").detail(),
                         Column.of("Delivered", "delivery.deliveredAt", ValueFormat.DATE),
@@ -68,7 +69,7 @@ public record WebhookKind(StoreSealer seals) {
                             new EventSpec(EventSpec.Severity.NOTICE, "test", "", text));
                     try {
                         return ApiResponse.json(
-                                new WebhookAnswerView(sender.send(resources, new WebhookEffect(id, message))));
+                                new WebhookAnswerView(sender.sendTest(resources, new WebhookEffect(id, message))));
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                         throw new ProblemException(new Problem.Unknown(call.requestId()));
@@ -80,23 +81,34 @@ public record WebhookKind(StoreSealer seals) {
     record WebhookAnswerView(String answer) {}
 
     private WebhookSpec create(WebhookSettings settings, ResourceChange change) {
-        FieldChecks.require(settings.url().isPresent(), "url", "is required.");
-        FieldChecks.require(settings.secret().isPresent(), "secret", "is required.");
-        return sealed(
-                settings,
-                WebhookTarget.of(settings.url().orElseThrow(), settings.secret().orElseThrow()),
-                change);
+        FieldChecks.require(settings.url().isPresent() || settings.sendsToTelegram(), "url", "is required.");
+        FieldChecks.require(
+                settings.secret().isPresent(),
+                "secret",
+                settings.sendsToTelegram() ? "is required: it holds the bot's token." : "is required.");
+        String url = settings.url().orElse(TelegramSender.DEFAULT_API);
+        return sealed(settings, target(settings, url, settings.secret().orElseThrow()), change);
+    }
+
+    private static WebhookTarget target(WebhookSettings settings, String url, String secret) {
+        return settings.sendsToTelegram() ? WebhookTarget.ofBot(url, secret) : WebhookTarget.of(url, secret);
     }
 
     /** Takes a new URL or secret out of the settings. The same values change nothing. */
     private WebhookSpec retarget(WebhookSpec spec, ResourceChange change) {
         WebhookSettings given = spec.settings();
-        if (given.url().isEmpty() && given.secret().isEmpty()) {
-            return spec;
-        }
         WebhookTarget old = WebhookTarget.opened(seals.open(change.key().specRow(), spec.target()));
-        WebhookTarget next = WebhookTarget.of(
-                given.url().orElse(old.url().toString()), given.secret().orElse(old.secret()));
+        FieldChecks.require(
+                old.isBot() == given.sendsToTelegram(),
+                "telegramChat",
+                "cannot be added to a webhook or removed from it. Create another webhook.");
+        WebhookTarget next = target(
+                given, given.url().orElse(old.url().toString()), given.secret().orElse(old.secret()));
+        // Unlike a signing secret, a token is sent to the URL, so a new URL would reveal the stored token.
+        FieldChecks.require(
+                !old.isBot() || next.url().equals(old.url()) || given.secret().isPresent(),
+                "secret",
+                "is required again when the address of the Bot API changes.");
         return next.sealable().equals(old.sealable())
                 ? spec.withSettings(given.withoutTarget())
                 : sealed(given, next, change);

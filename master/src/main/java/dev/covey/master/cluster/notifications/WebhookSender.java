@@ -18,10 +18,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
-/** Sends signed messages to webhooks. Safe for use by many threads. */
+/** Sends signed messages to webhooks, or text to their Telegram chats. Safe for use by many threads. */
 public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
 
-    private static final Duration LONGEST = Duration.ofSeconds(15);
+    static final Duration LONGEST = Duration.ofSeconds(15);
 
     /** Returns the executor for {@link WebhookEffect}s. A message may be sent again after a failover. */
     public EffectExecutor effector(Executor threads, Store store) {
@@ -42,7 +42,11 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
         WebhookTarget target = WebhookTarget.opened(
                 unsealer.open(webhook.key().specRow(), webhook.spec().target()));
         WebhookMessage message = delivery.message();
-        byte[] body = message.body(resources.needOwnCluster().name());
+        String cluster = resources.needOwnCluster().name();
+        if (target.isBot()) {
+            return new TelegramSender(target, webhook.spec().settings()).send(cluster, message.event());
+        }
+        byte[] body = message.body(cluster);
         long seconds = time.instant().getEpochSecond();
         // It follows no redirect: a signed message goes only to the configured URL.
         var request = new OutboundRequest("POST", target.url(), OutboundPolicy.ADMINISTRATOR)
@@ -58,6 +62,17 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
         return "HTTP status " + status;
     }
 
+    /** Like {@link #send}, but a busy receiver is a failure, so that API clients do not take the cluster to be busy. */
+    String sendTest(Resources resources, WebhookEffect delivery) throws InterruptedException {
+        try {
+            return send(resources, delivery);
+        } catch (ProblemException e) {
+            throw e.problem() instanceof Problem.Unavailable busy
+                    ? new ProblemException(new Problem.Failed("webhook_failed", busy.message()))
+                    : e;
+        }
+    }
+
     private static int status(String host, OutboundRequest request) throws InterruptedException {
         try (OutboundResponse response = request.send(LONGEST)) {
             return response.status();
@@ -69,7 +84,7 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
         }
     }
 
-    private static ProblemException failed(String host, String found) {
+    static ProblemException failed(String host, String found) {
         return new ProblemException(
                 new Problem.Failed("webhook_failed", "'%s' did not accept the message: %s.".formatted(host, found)));
     }

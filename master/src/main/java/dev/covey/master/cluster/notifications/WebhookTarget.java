@@ -12,12 +12,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A webhook's URL and signing secret. The form of the secret is that of Standard Webhooks: {@code whsec_} and 24-64
- * bytes in base64.
+ * A webhook's URL and secret.
+ *
+ * @param secret a Telegram bot's token, or a signing secret in the form of Standard Webhooks: {@code whsec_} and 24-64
+ *     bytes in base64
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
-public record WebhookTarget(URI url, byte[] key) {
-
+public record WebhookTarget(URI url, String secret) {
     private static final String PREFIX = "whsec_";
     private static final int MAX_URL = 2048;
 
@@ -27,13 +27,27 @@ public record WebhookTarget(URI url, byte[] key) {
      * @throws dev.covey.model.ProblemException if either is invalid; the message omits both, as they are secret
      */
     public static WebhookTarget of(String url, String secret) {
-        return new WebhookTarget(url(url), key(secret));
+        return new WebhookTarget(url(url), PREFIX + Base64.getEncoder().encodeToString(key(secret)));
+    }
+
+    /** Like {@link #of}, for the address of Telegram's Bot API and a bot's token. */
+    static WebhookTarget ofBot(String url, String token) {
+        URI api = url(url.endsWith("/") ? url.substring(0, url.length() - 1) : url);
+        FieldChecks.require(
+                api.getRawQuery() == null && !api.getPath().matches(".*/bot[0-9]+:.*"),
+                "url",
+                "must be only the address of the Bot API, such as %s.".formatted(TelegramSender.DEFAULT_API));
+        FieldChecks.require(
+                token.strip().matches("[0-9]{1,20}:[\\w-]{20,128}"),
+                "secret",
+                "must be a bot's token from @BotFather: digits, a colon and about 35 more characters.");
+        return new WebhookTarget(api, token.strip());
     }
 
     /** Parses the output of {@link #sealable}. */
     static WebhookTarget opened(String text) {
         String[] parts = text.split(" ", 2);
-        return of(parts[0], parts[1]);
+        return new WebhookTarget(url(parts[0]), parts[1]);
     }
 
     /** Returns the URL and secret as one string for sealing. */
@@ -41,8 +55,8 @@ public record WebhookTarget(URI url, byte[] key) {
         return url + " " + secret();
     }
 
-    String secret() {
-        return PREFIX + Base64.getEncoder().encodeToString(key);
+    boolean isBot() {
+        return !secret.startsWith(PREFIX);
     }
 
     private static URI url(String text) {
@@ -95,7 +109,7 @@ public record WebhookTarget(URI url, byte[] key) {
     String sign(String id, long seconds, byte[] body) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
+            mac.init(new SecretKeySpec(key(secret), "HmacSHA256"));
             mac.update((id + "." + seconds + ".").getBytes(StandardCharsets.UTF_8));
             return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(body));
         } catch (GeneralSecurityException e) {

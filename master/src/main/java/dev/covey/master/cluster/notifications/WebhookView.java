@@ -39,8 +39,8 @@ public record WebhookView(
         List<NotificationCursor> cursors = cursorPrefixes()
                 .flatMap(prefix -> NotificationCursor.of(view, prefix + resource.id()).stream())
                 .toList();
-        Optional<NotificationCursor> worst =
-                cursors.stream().max(Comparator.comparingInt(NotificationCursor::failures));
+        Optional<NotificationCursor> worst = cursors.stream()
+                .max(Comparator.comparingInt(NotificationCursor::failures).thenComparing(NotificationCursor::error));
         var delivery = new Delivery(
                 worst.map(NotificationCursor::failures).orElse(0),
                 worst.map(NotificationCursor::error).orElse(""),

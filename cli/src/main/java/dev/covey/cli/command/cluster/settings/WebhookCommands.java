@@ -33,7 +33,7 @@ public final class WebhookCommands {
     public static final class Create implements WriteHook {
         @Option(
                 names = "--secret-stdin",
-                description = "Read the secret from standard input instead of generating one.")
+                description = "Read the secret, or a Telegram bot's token, from standard input.")
         boolean secretFromInput;
 
         private String note = "";
@@ -42,7 +42,8 @@ public final class WebhookCommands {
         public void complete(GlobalOptions options, ObjectNode body) {
             if (secretFromInput) {
                 Api.CreateWebhookRequest.of(body).secret(SecretReader.fromInput());
-            } else if (!body.has(Api.CreateWebhookRequest.SECRET)) {
+            } else if (!body.has(Api.CreateWebhookRequest.SECRET)
+                    && !body.has(Api.CreateWebhookRequest.TELEGRAM_CHAT)) {
                 String secret = randomSecret();
                 Api.CreateWebhookRequest.of(body).secret(secret);
                 note = "\nMessages are signed with this secret, shown only here: " + secret;
