@@ -40,8 +40,9 @@ public final class HostLoadSampler implements StepLoop.Step {
     public synchronized void sample(long now) {
         HostMetrics host = read(now);
         dueAt = now + INTERVAL.toNanos();
-        metrics = Metrics.newBuilder()
-                .setCpu(host.cpu())
+        Metrics.Builder sample = Metrics.newBuilder();
+        source.uplink().ifPresent(sample::setUplink);
+        metrics = sample.setCpu(host.cpu())
                 .setMemoryUsedBytes(host.memoryUsedBytes())
                 .setMemoryTotalBytes(host.memoryTotalBytes())
                 .setRxBytesPerSecond(host.receivedBytesPerSecond())

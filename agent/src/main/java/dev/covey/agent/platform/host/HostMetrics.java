@@ -1,6 +1,8 @@
 package dev.covey.agent.platform.host;
 
+import dev.covey.wire.v1.Uplink;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * A sample of a machine's CPU, memory, network and disk usage.
@@ -31,5 +33,10 @@ public record HostMetrics(
          * @param now monotonic nanoseconds
          */
         HostMetrics read(long now) throws IOException;
+
+        /** Returns the counters of the interface with the default route as of the last sample, if there is one. */
+        default Optional<Uplink> uplink() {
+            return Optional.empty();
+        }
     }
 }

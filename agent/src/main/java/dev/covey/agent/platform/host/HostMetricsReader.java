@@ -1,11 +1,14 @@
 package dev.covey.agent.platform.host;
 
+import dev.covey.wire.v1.Uplink;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the load of a Linux machine from {@code proc(5)}. For one thread at a time. */
 public final class HostMetricsReader implements HostMetrics.Source {
@@ -19,6 +22,9 @@ public final class HostMetricsReader implements HostMetrics.Source {
 
     private final Path proc;
     private final Path disk;
+    private final int boot;
+    private final DefaultRouteInterface defaultRoute;
+    private @Nullable Uplink uplink;
     private Cpu cpu = new Cpu(0, 0);
     private Traffic traffic = new Traffic(0, 0);
     private long before;
@@ -37,12 +43,14 @@ public final class HostMetricsReader implements HostMetrics.Source {
     public HostMetricsReader(Path proc, Path disk) {
         this.proc = proc;
         this.disk = disk;
+        this.boot = KernelFiles.read(proc.resolve("sys/kernel/random/boot_id")).hashCode();
+        this.defaultRoute = new DefaultRouteInterface(proc);
     }
 
     @Override
     public HostMetrics read(long now) throws IOException {
         Cpu newCpu = readCpu();
-        Traffic newTraffic = readTraffic();
+        Traffic newTraffic = readTraffic(defaultRoute.name(now));
         long[] memory = readMemory();
         File room = disk.toFile();
         double seconds = first ? 0 : (now - before) / NANOS_PER_SECOND;
@@ -61,6 +69,11 @@ public final class HostMetricsReader implements HostMetrics.Source {
         return metrics;
     }
 
+    @Override
+    public Optional<Uplink> uplink() {
+        return Optional.ofNullable(uplink);
+    }
+
     private Cpu readCpu() throws IOException {
         // Guest time is contained in user time already, so what follows steal is left out.
         long[] ticks = KernelFiles.numbers(text("stat"), "cpu".length(), STEAL + 1);
@@ -74,17 +87,27 @@ public final class HostMetricsReader implements HostMetrics.Source {
         return new long[] {total - bytesAfter(memory, "MemAvailable:"), total};
     }
 
-    private Traffic readTraffic() throws IOException {
+    private Traffic readTraffic(String uplinkName) throws IOException {
+        uplink = null;
         long received = 0;
         long sent = 0;
         for (String line : text("net/dev").split("\n", -1)) {
             int colon = line.indexOf(':');
-            if (colon < 0 || line.substring(0, colon).strip().equals("lo")) {
+            String name = line.substring(0, Math.max(0, colon)).strip();
+            if (colon < 0 || name.equals("lo")) {
                 continue;
             }
             long[] fields = KernelFiles.numbers(line, colon + 1, SENT + 1);
             received += fields[RECEIVED];
             sent += fields[SENT];
+            if (name.equals(uplinkName)) {
+                uplink = Uplink.newBuilder()
+                        .setBoot(boot)
+                        .setName(name)
+                        .setReceivedBytes(fields[RECEIVED])
+                        .setSentBytes(fields[SENT])
+                        .build();
+            }
         }
         return new Traffic(received, sent);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,28 @@ final class HostMetricsReaderTest {
         HostMetrics metrics = new HostMetricsReader(Path.of("/proc"), proc).read(SECOND);
         assertThat(metrics.memoryTotalBytes()).isGreaterThan(metrics.memoryUsedBytes());
         assertThat(metrics.diskTotalBytes()).isPositive();
+    }
+
+    @Test
+    void theUplinkIsTheInterfaceWithTheDefaultRoute() throws IOException {
+        HostMetricsReader reader = new HostMetricsReader(proc, proc);
+        HostLoadSampler sampler = new HostLoadSampler(reader);
+        write("cpu  1 1 1 1 1 1 1 1 0 0", 900, 700);
+        Files.writeString(proc.resolve("net/dev"), "  br0: 5 1 0 0 0 0 0 0 5\n", StandardOpenOption.APPEND);
+        sampler.sample(0);
+        assertThat(sampler.metrics().hasUplink()).isFalse();
+
+        String ipv6 = "%1$s 00 %1$s 00 %1$s 00000400 00000001 00000000 00000003 ".formatted("0".repeat(32));
+        Files.writeString(proc.resolve("net/ipv6_route"), ipv6 + "      lo\n" + ipv6 + "     br0\n");
+        sampler.sample(60 * SECOND);
+        assertThat(sampler.metrics().getUplink().getName()).isEqualTo("br0");
+
+        String ipv4 = "%s\t00000000\t0100000A\t0003\t0\t0\t100\t%s\t0\t0\t0\n";
+        Files.writeString(
+                proc.resolve("net/route"), ipv4.formatted("tun0", "00000080") + ipv4.formatted("eth0", "00000000"));
+        sampler.sample(120 * SECOND);
+        assertThat(sampler.metrics().getUplink().getReceivedBytes()).isEqualTo(900);
+        assertThat(sampler.metrics().getUplink().getSentBytes()).isEqualTo(700);
     }
 
     private void write(String cpu, long received, long sent) throws IOException {

@@ -6,12 +6,14 @@ import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.InstanceMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.LinkMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.MemberMetrics;
+import dev.covey.master.platform.metrics.UplinkCounters;
 import dev.covey.wire.v1.BalancerTraffic;
 import dev.covey.wire.v1.InstanceLoad;
 import dev.covey.wire.v1.LinkReport;
 import dev.covey.wire.v1.MemberLoad;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.Online;
+import dev.covey.wire.v1.Uplink;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -75,7 +77,16 @@ final class HeartbeatMetricsParser {
                         .limit(MAX_INSTANCES)
                         .map(HeartbeatMetricsParser::balancer)
                         .toList());
-        return new Beat(figures, users);
+        return new Beat(
+                figures, users, metrics.hasUplink() ? Optional.of(uplink(metrics.getUplink())) : Optional.empty());
+    }
+
+    private static UplinkCounters uplink(Uplink uplink) {
+        return new UplinkCounters(
+                uplink.getBoot(),
+                name(uplink.getName()),
+                count(uplink.getReceivedBytes()),
+                count(uplink.getSentBytes()));
     }
 
     private static InboundMetrics inbound(Online online) {

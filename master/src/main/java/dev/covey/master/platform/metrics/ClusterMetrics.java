@@ -102,4 +102,10 @@ public final class ClusterMetrics {
     public synchronized Optional<InboundMetrics> inbound(String id) {
         return Optional.ofNullable(inbounds.get(id));
     }
+
+    /** Returns the latest counters of a connected node's uplink. */
+    public synchronized Optional<UplinkCounters> uplink(String node) {
+        return Optional.ofNullable(nodes.get(node))
+                .flatMap(known -> known.beat().uplink());
+    }
 }

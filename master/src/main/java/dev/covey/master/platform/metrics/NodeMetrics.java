@@ -103,7 +103,12 @@ public record NodeMetrics(
             String master, String address, boolean reachable, boolean inUse, long roundTripMicros, double late) {}
 
     /** The metrics and online users in one heartbeat. */
-    public record Beat(NodeMetrics figures, Set<Long> users) {
+    public record Beat(NodeMetrics figures, Set<Long> users, Optional<UplinkCounters> uplink) {
+        /** Creates a heartbeat without the counters of an uplink. */
+        public Beat(NodeMetrics figures, Set<Long> users) {
+            this(figures, users, Optional.empty());
+        }
+
         /** Copies the set. */
         public Beat {
             users = Set.copyOf(users);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.cluster.administrators.OwnedUsers;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.cluster.notifications.AlarmReceiver;
+import dev.covey.master.platform.metrics.UplinkCounters;
 import dev.covey.master.vpn.history.TrafficHistory;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.cluster.CoreKinds;
@@ -20,6 +21,9 @@ import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
+import dev.covey.wire.v1.Heartbeat;
+import dev.covey.wire.v1.Metrics;
+import dev.covey.wire.v1.Uplink;
 import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UserBytes;
 import java.time.Duration;
@@ -455,5 +459,19 @@ class DispatchUsageTest {
         bench.settle();
 
         assertThat(agent.refusals()).containsExactly("malformed");
+    }
+
+    @Test
+    void aHeartbeatCarriesTheCountersOfTheUplink() {
+        var uplink = Uplink.newBuilder()
+                .setBoot(7)
+                .setName("eth0")
+                .setReceivedBytes(-1)
+                .setSentBytes(20);
+        var heartbeat =
+                Heartbeat.newBuilder().setSeq(1).setMetrics(Metrics.newBuilder().setUplink(uplink));
+        registered("w1").say(FromAgent.newBuilder().setHeartbeat(heartbeat));
+
+        assertThat(bench.settle().telemetry.uplink("w1")).contains(new UplinkCounters(7, "eth0", 0, 20));
     }
 }
