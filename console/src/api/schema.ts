@@ -1492,6 +1492,7 @@ export interface Inbound {
       | "masqueradeDown"
       | "hopBroken"
       | "hopDrained"
+      | "overQuota"
       | "suspect";
   };
   online: number;
@@ -1939,6 +1940,14 @@ export interface Node {
   voter: boolean;
   live: null | Metrics;
   trafficBytes: number;
+  trafficQuotaBytes: number;
+  trafficResetDay: number;
+  trafficDirection: "both" | "out" | "larger";
+  trafficQuotaUsage?: {
+    usedBytes: number;
+    resetsAt: string;
+    networkInterface: string | null;
+  };
   machines: {
     accelerator: string;
     version: string;
@@ -2984,6 +2993,9 @@ export interface UpdateNodeRequest {
   availability?: "active" | "drained" | "maintenance";
   standInSeconds?: number;
   purposes?: ("vpn" | "instances" | "balancer")[];
+  trafficQuotaBytes?: number;
+  trafficResetDay?: number;
+  trafficDirection?: "both" | "out" | "larger";
   role?: string | null;
   labels?: Record<string, string | null>;
 }
@@ -6288,6 +6300,23 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       enum: ["vpn","instances","balancer"],
       description: "What it may be given as a worker. A purpose that is in use cannot be removed.",
+    },
+    "trafficQuotaBytes": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000000000000000,
+      description: "The monthly traffic after which its inbounds are left out of subscriptions; 0 for no quota. In bytes.",
+    },
+    "trafficResetDay": {
+      type: "integer",
+      minimum: 1,
+      maximum: 31,
+      description: "The day of the month on which the quota starts again. A shorter month uses its last day.",
+    },
+    "trafficDirection": {
+      type: "string",
+      enum: ["both","out","larger"],
+      description: "The direction of the traffic that counts against the quota.",
     },
     "role": {
       type: "string",

@@ -1,7 +1,7 @@
 import { apiPath } from "~/api/paths";
 import type { Node } from "~/api/types/cluster";
 import { FieldRow } from "~/ui/Field";
-import { SPAN, THOUSANDTHS } from "./codecs";
+import { DATA_LIMIT, SPAN, THOUSANDTHS } from "./codecs";
 import { FormDialog } from "./FormDialog";
 import { PurposeField } from "./PurposeField";
 import { useEdit } from "./useEdit";
@@ -38,6 +38,27 @@ export default function EditNode({ item, onClose }: { item: Node; onClose(): voi
         as={THOUSANDTHS}
         hint="Multiplies this server's traffic when it is counted against users' limits."
       />
+      <form.Text
+        name="trafficQuotaBytes"
+        label="Monthly traffic quota"
+        as={DATA_LIMIT}
+        optional
+        hint="Covey warns at 80 %. At 100 %, subscriptions leave out this server's inbounds."
+      />
+      {form.values.trafficQuotaBytes === 0 ? null : (
+        <FieldRow>
+          <form.Text name="trafficResetDay" label="Resets on day" />
+          <form.Select
+            name="trafficDirection"
+            label="Counted traffic"
+            labels={{
+              both: "Incoming and outgoing",
+              out: "Outgoing",
+              larger: "The larger direction",
+            }}
+          />
+        </FieldRow>
+      )}
       {item.roles.includes("worker") ? <PurposeField /> : null}
       {item.roles.includes("master") ? null : (
         <form.Text

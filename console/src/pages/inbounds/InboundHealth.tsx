@@ -8,6 +8,7 @@ const LABELS: Record<InboundReason, string> = {
   masqueradeDown: "Masquerade site unavailable",
   hopBroken: "A hop is broken",
   hopDrained: "A hop is out of service",
+  overQuota: "Traffic quota used up",
   suspect: "Active, but probes fail",
 };
 

@@ -82,6 +82,7 @@ export function NodeWarnings(props: { node: Node }) {
 
 export function NodeFacts(props: { node: Node }) {
   const { node } = props;
+  const usage = node.trafficQuotaUsage;
   const now = useNow();
   const link = node.links.reduce(
     (a, b) => (b.priority > a.priority ? b : a),
@@ -118,6 +119,13 @@ export function NodeFacts(props: { node: Node }) {
           <Fact name="Stands in for a lost master">after {duration(node.standInSeconds)}</Fact>
         )}
         <Fact name="Traffic so far">{bytes(node.trafficBytes)}</Fact>
+        {usage ? (
+          <Fact name="Traffic quota">
+            {bytes(usage.usedBytes)} of {bytes(node.trafficQuotaBytes)} until{" "}
+            {exact(usage.resetsAt)}
+            {usage.networkInterface ? "" : ". Not counted yet: no default route is reported."}
+          </Fact>
+        ) : null}
         <Fact name={sentence(node.status.state)}>
           <span title={exact(node.status.since)}>since {relative(node.status.since, now)}</span>
         </Fact>

@@ -39,6 +39,7 @@ import dev.covey.master.vpn.inbounds.InboundCertificateOrders;
 import dev.covey.master.vpn.inbounds.InboundKind;
 import dev.covey.master.vpn.inbounds.InboundStatusController;
 import dev.covey.master.vpn.inbounds.SiteProbe;
+import dev.covey.master.vpn.limits.NodeQuotaController;
 import dev.covey.master.vpn.limits.ResellerQuotaController;
 import dev.covey.master.vpn.limits.UserLimitController;
 import dev.covey.master.vpn.listeners.SubscriptionAssigner;
@@ -146,6 +147,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
                 new ExitStatusController(),
                 new OperationScheduler(new InboundCertificateOrders()),
                 new SplitListController());
+        term.add(new NodeQuotaController(term.context().metrics()));
         term.addLast(new UserLimitController(), new ResellerQuotaController());
         term.handle(
                 SplitListDownload.class,

@@ -12,6 +12,8 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.output.OutputFormat;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.master.cluster.addresses.HostAddresses;
+import dev.covey.master.cluster.administrators.QuotaPeriod;
+import dev.covey.master.cluster.membership.NodeTrafficMonth;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
@@ -317,6 +319,33 @@ final class ApplyCommandTest {
         assertThat(self.path("mail").toString()).contains("dev@example.org", "\"user\":\"covey\"");
         assertThat(self.at("/address/dnsZone/port").asInt()).isEqualTo(5353);
         assertThat(refused(4, "{kind: virtual-ip, address: 10.0.0.200}")).contains("addresses cannot be changed");
+    }
+
+    @Test
+    void aTelegramChatAndATrafficQuotaAreAppliedAndExported() throws IOException {
+        Files.writeString(directory.resolve("bot"), "4711:" + "token".repeat(7) + "\n");
+        apply("""
+                - {kind: webhook, name: ops, telegramChat: "-100123", secret: {fromFile: bot}}
+                - {kind: node, name: master-1, trafficQuotaBytes: 2TB, trafficResetDay: 15}
+                """).succeeded();
+        cluster.covey("node", "update", "master-1", "--traffic-direction", "out")
+                .succeeded();
+        assertThat(cluster.covey("webhook", "create", "b", "--telegram-chat", "-100123")
+                        .err())
+                .contains("--secret-file is required");
+        assertThat(cluster.covey("node", "update", "master-1", "--traffic-reset-day", "32")
+                        .err())
+                .contains("--traffic-reset-day must be");
+        var month = new NodeTrafficMonth(9, 5_000_000_000L, Optional.empty(), Instant.EPOCH, QuotaPeriod.Level.LOW);
+        cluster.seed.commit(new TransactionBuilder(cluster.fixture.store.view())
+                .put(NodeTrafficMonth.PREFIX + ApiFixture.NODE, month));
+        assertThat(cluster.covey("node", "show", "master-1").succeeded()).containsPattern("5.* GB of 2.* TB until");
+
+        String exported = cluster.covey("export").succeeded();
+        assertThat(exported)
+                .contains("-100123", "trafficResetDay: 15", "trafficDirection: out")
+                .doesNotContain("tokentoken");
+        assertThat(withoutWrite(exported).succeeded()).contains("0 created, 0 updated");
     }
 
     @Test

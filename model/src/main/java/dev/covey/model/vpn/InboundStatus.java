@@ -2,6 +2,7 @@ package dev.covey.model.vpn;
 
 import dev.covey.model.OpenEnum;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.StateEnum;
 import java.util.Optional;
 
@@ -35,6 +36,9 @@ public record InboundStatus(State state, String why, long observedGeneration, Op
         HOP_BROKEN,
         /** The worker of a later hop is drained or in maintenance. */
         HOP_DRAINED,
+        /** Its worker, or that of a later hop, has used up its monthly traffic quota. */
+        @SinceLevel(2)
+        OVER_QUOTA,
         /** Probes fail, but too few witnesses agree; it stays active. */
         SUSPECT
     }
@@ -43,6 +47,11 @@ public record InboundStatus(State state, String why, long observedGeneration, Op
     public boolean withdrawnByProbes() {
         return reason.filter(r -> r == Reason.UNREACHABLE || r == Reason.MASQUERADE_DOWN || r == Reason.HOP_BROKEN)
                 .isPresent();
+    }
+
+    /** Whether it works, and is unavailable only because of a worker's traffic quota. */
+    public boolean withdrawnByQuota() {
+        return reason.equals(Optional.of(Reason.OVER_QUOTA));
     }
 
     /** The lifecycle states of an inbound. Only active inbounds are shown to users. */

@@ -145,7 +145,8 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
                         keyPin,
                         was.availability(),
                         was.coefficientMilli())
-                .withPurposes(was.purposes());
+                .withPurposes(was.purposes())
+                .withTrafficQuota(was.trafficQuota());
         TransactionBuilder builder = new TransactionBuilder(current.view()).update(old, spec);
         underWay(current).forEach(builder::delete);
         return first.apply(PreparedTransaction.writes(first, builder.changes()));

@@ -18,6 +18,7 @@ import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.TrafficQuota;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostLiterals;
@@ -61,6 +62,7 @@ public record NodeMapping(NodeWorkloads workloads) implements SettingsMapping<No
                 spec.availability(),
                 spec.standInSeconds().orElse(0),
                 spec.purposes().stream().sorted().toList(),
+                spec.trafficQuota().orElse(TrafficQuota.NONE),
                 Optional.empty());
     }
 
@@ -111,6 +113,7 @@ public record NodeMapping(NodeWorkloads workloads) implements SettingsMapping<No
                 .availability(settings.availability())
                 .coefficientMilli(settings.coefficientMilli())
                 .purposes(NodePurpose.checked(settings.purposes()))
+                .trafficQuota(Optional.of(settings.quota()).filter(quota -> !quota.equals(TrafficQuota.NONE)))
                 .build()
                 .standingIn(settings.standInSeconds());
         boolean moves = !write.gives("publicAddress")

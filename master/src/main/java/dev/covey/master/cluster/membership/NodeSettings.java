@@ -1,9 +1,11 @@
 package dev.covey.master.cluster.membership;
 
+import dev.covey.model.FlattenedFields;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.TrafficQuota;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,5 +52,7 @@ public record NodeSettings(
                 label = "LIST",
                 optionHelp = "Any of vpn,instances,balancer.")
         List<NodePurpose> purposes,
+
+        @FlattenedFields TrafficQuota quota,
 
         @Setting(writeOnly = true, label = "ROLE") Optional<String> role) {}

@@ -1,6 +1,7 @@
 package dev.covey.master.cluster.watch;
 
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
+import dev.covey.master.cluster.membership.NodeTrafficMonth;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.cluster.notifications.WebhookView;
 import dev.covey.master.platform.api.EventStreamSource;
@@ -247,7 +248,9 @@ final class WatchStream {
             var change = new WatchedChange(row, resources);
             change.ownKey().ifPresent(keys::add);
             change.clusterIfCounted(CoreKinds.NODE).forEach(keys::add);
-            change.idBelow(UsageMark.PREFIX).ifPresent(node -> keys.add(new Key(CoreKinds.NODE, node)));
+            change.idBelow(UsageMark.PREFIX)
+                    .or(() -> change.idBelow(NodeTrafficMonth.PREFIX))
+                    .ifPresent(node -> keys.add(new Key(CoreKinds.NODE, node)));
             WebhookView.cursorPrefixes()
                     .flatMap(prefix -> change.idBelow(prefix).stream())
                     .forEach(webhook -> keys.add(new Key(CoreKinds.WEBHOOK, webhook)));

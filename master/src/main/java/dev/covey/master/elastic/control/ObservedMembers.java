@@ -96,9 +96,12 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(VpnKinds.INBOUND)) {
             String instance = inbound.meta().labels().get(ElasticWorkerSetup.LABEL);
             if (instance != null) {
-                // Replacing the instance would repair neither a firewall nor a masquerade site.
+                // Replacing the instance would repair neither a firewall nor a masquerade site, and would discard its
+                // traffic quota.
                 boolean serves = inbound.status()
-                        .filter(s -> s.state() == InboundStatus.State.ACTIVE || s.withdrawnByProbes())
+                        .filter(s -> s.state() == InboundStatus.State.ACTIVE
+                                || s.withdrawnByProbes()
+                                || s.withdrawnByQuota())
                         .isPresent();
                 health.put(instance, serves ? Health.UP : Health.DOWN);
             }

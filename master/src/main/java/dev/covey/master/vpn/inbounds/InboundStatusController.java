@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.inbounds;
 
+import dev.covey.master.cluster.membership.NodeTrafficMonth;
 import dev.covey.master.vpn.probes.ObservedInbound;
 import dev.covey.master.vpn.probes.ProbeVerdict;
 import dev.covey.model.Key;
@@ -42,6 +43,7 @@ public final class InboundStatusController implements Controller {
                 Key.specPrefix(VpnKinds.INBOUND),
                 ObservedInbound.PREFIX,
                 ProbeVerdict.PREFIX,
+                NodeTrafficMonth.PREFIX,
                 Key.statusPrefix(CoreKinds.NODE),
                 Key.specPrefix(CoreKinds.NODE));
     }
@@ -60,6 +62,7 @@ public final class InboundStatusController implements Controller {
     public Collection<String> touched(RowChange change, Resources resources) {
         String id = change.id();
         boolean ofNode = change.key().startsWith(Key.statusPrefix(CoreKinds.NODE))
+                || change.key().startsWith(NodeTrafficMonth.PREFIX)
                 || change.key().startsWith(Key.specPrefix(CoreKinds.NODE));
         return ofNode ? on(id, resources) : List.of(InboundListener.inboundOf(id));
     }
@@ -88,7 +91,10 @@ public final class InboundStatusController implements Controller {
                 ObservedInbound.of(context.view(), inbound.id()),
                 ProbeVerdict.of(context.view(), inbound.id()));
         InboundStatus reported = entry.state() == State.ACTIVE ? ofChain(inbound, entry, context) : entry;
-        InboundStatus now = InboundCertificates.apply(reported, inbound.spec(), context.time());
+        InboundStatus now = InboundQuotas.apply(
+                InboundCertificates.apply(reported, inbound.spec(), context.time()),
+                inbound.spec(),
+                context.resources());
         TransactionBuilder builder = context.newTransaction();
         builder.status(inbound.key(), now);
         boolean changed = inbound.status().filter(s -> s.state() == now.state()).isEmpty();

@@ -6,6 +6,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.Claimant;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param coefficientMilli load coefficient in thousandths: 2000 counts traffic twice
  * @param standInSeconds how long a master must be lost before this worker replaces it; absent for never
  * @param purposes what it may be given while it is a worker; at least one
+ * @param trafficQuota absent while all its settings have their defaults
  */
 @Copyable
 public record NodeSpec(
@@ -40,7 +42,8 @@ public record NodeSpec(
         Availability availability,
         int coefficientMilli,
         Optional<Integer> standInSeconds,
-        Set<NodePurpose> purposes)
+        Set<NodePurpose> purposes,
+        @SinceLevel(2) Optional<TrafficQuota> trafficQuota)
         implements ResourceSpec, Claimant, NodeSpecBuilder.With {
 
     /** Minimum value of {@code standInSeconds}. */
@@ -98,7 +101,8 @@ public record NodeSpec(
                 availability,
                 coefficientMilli,
                 Optional.empty(),
-                NodePurpose.ALL);
+                NodePurpose.ALL,
+                Optional.empty());
     }
 
     /** True if the node is a voter or standby of the database and serves the API. */

@@ -172,6 +172,12 @@ public final class NodeEndpoints {
                                 "Network", "live", "{rxBytesPerSecond:traffic}/s in, {txBytesPerSecond:traffic}/s out"),
                         Column.of("Online", "live.online"),
                         Column.text("Traffic", "{trafficBytes:traffic}, multiplier {coefficientMilli:cores}"),
+                        Column.text(
+                                        "Traffic quota",
+                                        "[{trafficQuotaUsage.usedBytes:traffic} of {trafficQuotaBytes:traffic} until {trafficQuotaUsage.resetsAt:date}"
+                                                + ", reset day {trafficResetDay}, direction {trafficDirection}]"
+                                                + "[, counted on {trafficQuotaUsage.networkInterface}]")
+                                .detail(),
                         Column.of(
                                 "Virtual machines",
                                 "machines",
