@@ -69,7 +69,7 @@ public final class SubscriptionRelay {
     private SubscriptionResponse answerImportedUrl(SubscriptionRequest request) {
         return lookup(request.token(), SubscriptionClient.of(request))
                 .map(reply -> reply.profile()
-                        .map(found -> SubscriptionService.render(request, withLogo(found)))
+                        .map(found -> SubscriptionService.render(request, withLists(found, this::fetchList)))
                         .orElseGet(SubscriptionResponse::notFound))
                 .orElseGet(SubscriptionRelay::unavailable);
     }
