@@ -28,12 +28,13 @@ export interface AddDomainRequest {
 }
 
 export interface AddFallbackRequest {
-  protocol?: null | "vless" | "trojan" | "shadowsocks" | "vmess";
-  transport?: null | "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade";
+  protocol?: null | "vless" | "trojan" | "shadowsocks" | "vmess" | "hysteria2";
+  transport?: null | "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade" | "quic";
   security?: null | "reality" | "tls" | "none";
   serverName?: string | null;
   selfSigned?: boolean | null;
   port?: number | null;
+  masquerade?: string | null;
 }
 
 export interface AddMasterRequest {
@@ -655,6 +656,23 @@ export interface CreateClusterRequest {
   } | null;
 }
 
+export interface CreateExitRequest {
+  name: string;
+  proxy?: string;
+  username?: string;
+  password?: string | null;
+  wireguard?: string | null;
+  inbound?: string;
+  sourceAddress?: string;
+  splitList?: string;
+  allTraffic?: boolean;
+  routes?: string[];
+  nodes?: string[];
+  whenDown?: "block" | "direct";
+  probeUrl?: string;
+  labels?: Record<string, string | null>;
+}
+
 export interface CreateFlavorRequest {
   name: string;
   cpuMillis?: number;
@@ -675,8 +693,8 @@ export interface CreateInboundRequest {
   node: string;
   route?: string;
   port?: number;
-  protocol?: "vless" | "trojan" | "shadowsocks" | "vmess";
-  transport?: "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade";
+  protocol?: "vless" | "trojan" | "shadowsocks" | "vmess" | "hysteria2";
+  transport?: "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade" | "quic";
   security?: "reality" | "tls" | "none";
   path?: string;
   cipher?: string;
@@ -695,6 +713,17 @@ export interface CreateInboundRequest {
   blockedPorts?: string[];
   blockedDomains?: string[];
   allowedNetworks?: string[];
+  fingerprint?: string;
+  alpn?: string[];
+  multiplex?: number;
+  fragment?: string;
+  xhttpMode?: string;
+  xhttpPadding?: string;
+  xhttpExtra?: string[];
+  salamander?: string;
+  listed?: boolean;
+  displayName?: string;
+  position?: number;
   advertise?: string[];
   enabled?: boolean;
   split?: "default" | "all" | "except" | "only";
@@ -790,6 +819,7 @@ export interface CreatePlanRequest {
   routes?: string[];
   deviceLimit?: number | null;
   addressLimit?: number | null;
+  speedLimitMbps?: number | null;
   labels?: Record<string, string | null>;
 }
 
@@ -802,7 +832,7 @@ export interface CreatePoolRequest {
 
 export interface CreateRouteRequest {
   name: string;
-  algorithm?: "leastLoaded" | "roundRobin";
+  algorithm?: "leastLoaded" | "roundRobin" | "all";
   split?: "default" | "all" | "except" | "only";
   splitList?: string;
   labels?: Record<string, string | null>;
@@ -860,6 +890,7 @@ export interface CreateUserRequest {
   holdUntil?: string | null;
   deviceLimit?: number | null;
   addressLimit?: number | null;
+  speedLimitMbps?: number | null;
   labels?: Record<string, string | null>;
 }
 
@@ -1182,6 +1213,40 @@ export interface EventList {
   incomplete?: boolean;
 }
 
+export interface Exit {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  proxy: string;
+  username: string;
+  inbound: string;
+  sourceAddress: string;
+  splitList: string;
+  allTraffic: boolean;
+  routes: string[];
+  nodes: string[];
+  whenDown: "block" | "direct";
+  probeUrl: string;
+  via: string;
+  splitListName: string;
+  routeNames: string[];
+  nodeNames: string[];
+  status: {
+    state: "Unused" | "Pending" | "Up" | "Down";
+    why: string;
+  };
+}
+
+export interface ExitList {
+  items: Exit[];
+  continue?: string;
+  revision: number;
+  incomplete?: boolean;
+}
+
 export interface ExtendPoolRequest {
   nodes?: string[] | null;
 }
@@ -1404,7 +1469,7 @@ export interface ImportUserRequest {
   upBytes?: number | null;
   downBytes?: number | null;
   secrets?: {
-    protocol: "vless" | "trojan" | "shadowsocks" | "vmess";
+    protocol: "vless" | "trojan" | "shadowsocks" | "vmess" | "hysteria2";
     secret: string;
     flow?: string | null;
     method?: string | null;
@@ -1445,8 +1510,8 @@ export interface Inbound {
   node: string;
   route: string;
   port: number;
-  protocol: "vless" | "trojan" | "shadowsocks" | "vmess";
-  transport: "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade";
+  protocol: "vless" | "trojan" | "shadowsocks" | "vmess" | "hysteria2";
+  transport: "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade" | "quic";
   security: "reality" | "tls" | "none";
   path: string;
   cipher: string;
@@ -1465,6 +1530,17 @@ export interface Inbound {
   blockedPorts: string[];
   blockedDomains: string[];
   allowedNetworks: string[];
+  fingerprint: string;
+  alpn: string[];
+  multiplex: number;
+  fragment: string;
+  xhttpMode: string;
+  xhttpPadding: string;
+  xhttpExtra: string[];
+  salamander: string;
+  listed: boolean;
+  displayName: string;
+  position: number;
   advertise: string[];
   enabled: boolean;
   split: "default" | "all" | "except" | "only";
@@ -2285,7 +2361,7 @@ export interface Route {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  algorithm: "leastLoaded" | "roundRobin";
+  algorithm: "leastLoaded" | "roundRobin" | "all";
   split: "default" | "all" | "except" | "only";
   splitList: string;
   splitListName: string;
@@ -2889,6 +2965,23 @@ export interface UpdateDomainRequest {
   key?: string | null;
 }
 
+export interface UpdateExitRequest {
+  name?: string;
+  proxy?: string;
+  username?: string;
+  password?: string | null;
+  wireguard?: string | null;
+  inbound?: string;
+  sourceAddress?: string;
+  splitList?: string;
+  allTraffic?: boolean;
+  routes?: string[];
+  nodes?: string[];
+  whenDown?: "block" | "direct";
+  probeUrl?: string;
+  labels?: Record<string, string | null>;
+}
+
 export interface UpdateFlavorRequest {
   name?: string;
   labels?: Record<string, string | null>;
@@ -2914,6 +3007,17 @@ export interface UpdateInboundRequest {
   blockedPorts?: string[];
   blockedDomains?: string[];
   allowedNetworks?: string[];
+  fingerprint?: string;
+  alpn?: string[];
+  multiplex?: number;
+  fragment?: string;
+  xhttpMode?: string;
+  xhttpPadding?: string;
+  xhttpExtra?: string[];
+  salamander?: string;
+  listed?: boolean;
+  displayName?: string;
+  position?: number;
   advertise?: string[];
   enabled?: boolean;
   split?: "default" | "all" | "except" | "only";
@@ -3032,12 +3136,13 @@ export interface UpdatePlanRequest {
   routes?: string[];
   deviceLimit?: number | null;
   addressLimit?: number | null;
+  speedLimitMbps?: number | null;
   labels?: Record<string, string | null>;
 }
 
 export interface UpdateRouteRequest {
   name?: string;
-  algorithm?: "leastLoaded" | "roundRobin";
+  algorithm?: "leastLoaded" | "roundRobin" | "all";
   split?: "default" | "all" | "except" | "only";
   splitList?: string;
   labels?: Record<string, string | null>;
@@ -3075,6 +3180,7 @@ export interface UpdateUserRequest {
   holdUntil?: string | null;
   deviceLimit?: number | null;
   addressLimit?: number | null;
+  speedLimitMbps?: number | null;
   labels?: Record<string, string | null>;
 }
 
@@ -3162,6 +3268,7 @@ export interface User {
   holdUntil?: string;
   deviceLimit?: number;
   addressLimit?: number;
+  speedLimitMbps?: number;
   usedBytes: number;
   upBytes: number;
   downBytes: number;
@@ -3194,6 +3301,7 @@ export interface UserPlan {
   routes: string[];
   deviceLimit?: number;
   addressLimit?: number;
+  speedLimitMbps?: number;
   routeNames: string[];
 }
 
@@ -4040,6 +4148,40 @@ export interface Paths {
     };
   };
   "routes:bulk": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
+  };
+  "exits": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: ExitList;
+    };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateExitRequest;
+      answer: Exit;
+    };
+  };
+  "exits/{exit}": {
+    GET: { answer: Exit };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateExitRequest;
+      answer: Exit;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
+  "exits:bulk": {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
       body: BulkRequest;
@@ -4893,6 +5035,8 @@ export interface Requests {
   CreateRouteRequest: CreateRouteRequest;
   UpdateRouteRequest: UpdateRouteRequest;
   AddFallbackRequest: AddFallbackRequest;
+  CreateExitRequest: CreateExitRequest;
+  UpdateExitRequest: UpdateExitRequest;
   CreatePlanRequest: CreatePlanRequest;
   UpdatePlanRequest: UpdatePlanRequest;
   CreateUserRequest: CreateUserRequest;
@@ -6638,19 +6782,18 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 1,
       maximum: 65535,
-      description: "The TCP port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share one.",
+      description: "The port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share one.",
     },
     "protocol": {
       type: "string",
       default: "vless",
-      enum: ["vless","trojan","shadowsocks","vmess"],
+      enum: ["vless","trojan","shadowsocks","vmess","hysteria2"],
       description: "Its protocol. VMess is legacy.",
     },
     "transport": {
       type: "string",
-      default: "tcp",
-      enum: ["tcp","xhttp","grpc","ws","httpupgrade"],
-      description: "What carries the protocol; ws is WebSocket.",
+      enum: ["tcp","xhttp","grpc","ws","httpupgrade","quic"],
+      description: "What carries the protocol; ws is WebSocket. The default is quic for Hysteria2, otherwise tcp.",
     },
     "security": {
       type: "string",
@@ -6744,10 +6887,69 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: [],
       description: "Private address ranges (CIDR) that every user of this inbound can reach.",
     },
+    "fingerprint": {
+      type: "string",
+      default: "chrome",
+      description: "The browser whose TLS handshake apps imitate: chrome, firefox, safari, ios, edge, qq, random or randomized. Without Reality also android and 360.",
+    },
+    "alpn": {
+      type: "array",
+      default: [],
+      description: "The protocols that apps offer in TLS: h2, http/1.1 or h3. By default the transport decides.",
+    },
+    "multiplex": {
+      type: "integer",
+      minimum: 0,
+      maximum: 128,
+      default: 0,
+      description: "How many connections may share one tunnel; 0 for no multiplexing.",
+    },
+    "fragment": {
+      type: "string",
+      default: "",
+      description: "Makes apps send the TLS ClientHello in pieces, such as 100-200,10-20 for their bytes and the milliseconds between them. A third part, such as 1-3, splits those writes instead.",
+    },
+    "xhttpMode": {
+      type: "string",
+      default: "auto",
+      description: "How XHTTP uploads: auto, packet-up, stream-up or stream-one.",
+    },
+    "xhttpPadding": {
+      type: "string",
+      default: "",
+      description: "The bytes that pad each XHTTP request, such as 200-2000; empty for 100-1000.",
+    },
+    "xhttpExtra": {
+      type: "array",
+      default: [],
+      description: "Further XHTTP settings under Xray's names, such as sessionPlacement=header or xmux.maxConnections=2.",
+    },
+    "salamander": {
+      type: "string",
+      default: "",
+      description: "The key with which Hysteria2 disguises its packets as random data; empty to look like HTTP/3. All its users get the key.",
+    },
+    "listed": {
+      type: "boolean",
+      default: true,
+      description: "Whether subscriptions have it. An unlisted inbound still serves the apps that know it.",
+    },
+    "displayName": {
+      type: "string",
+      default: "",
+      description: "What apps call it, if not its name. It may contain {USERNAME}, {DATA_USAGE}, {DATA_LIMIT}, {DATA_LEFT}, {DAYS_LEFT} and {EXPIRE_DATE}.",
+    },
+    "position": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100000,
+      default: 0,
+      description: "Its place in apps, from 1. Inbounds with 0 come last.",
+    },
     "advertise": {
       type: "array",
       default: [],
-      description: "Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME, host=NAME and security=tls as in a URL.",
+      description: "Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME, host=NAME and security=tls as in a URL. Further parameters, such as displayName or fingerprint, override those settings for one address.",
     },
     "enabled": {"type":"boolean","default":true,"description":"Whether its worker runs it."},
     "split": {
@@ -6803,7 +7005,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 1,
       maximum: 65535,
-      description: "The TCP port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share one.",
+      description: "The port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share one.",
     },
     "path": {
       type: "string",
@@ -6870,9 +7072,57 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       description: "Private address ranges (CIDR) that every user of this inbound can reach.",
     },
+    "fingerprint": {
+      type: "string",
+      description: "The browser whose TLS handshake apps imitate: chrome, firefox, safari, ios, edge, qq, random or randomized. Without Reality also android and 360.",
+    },
+    "alpn": {
+      type: "array",
+      description: "The protocols that apps offer in TLS: h2, http/1.1 or h3. By default the transport decides.",
+    },
+    "multiplex": {
+      type: "integer",
+      minimum: 0,
+      maximum: 128,
+      description: "How many connections may share one tunnel; 0 for no multiplexing.",
+    },
+    "fragment": {
+      type: "string",
+      description: "Makes apps send the TLS ClientHello in pieces, such as 100-200,10-20 for their bytes and the milliseconds between them. A third part, such as 1-3, splits those writes instead.",
+    },
+    "xhttpMode": {
+      type: "string",
+      description: "How XHTTP uploads: auto, packet-up, stream-up or stream-one.",
+    },
+    "xhttpPadding": {
+      type: "string",
+      description: "The bytes that pad each XHTTP request, such as 200-2000; empty for 100-1000.",
+    },
+    "xhttpExtra": {
+      type: "array",
+      description: "Further XHTTP settings under Xray's names, such as sessionPlacement=header or xmux.maxConnections=2.",
+    },
+    "salamander": {
+      type: "string",
+      description: "The key with which Hysteria2 disguises its packets as random data; empty to look like HTTP/3. All its users get the key.",
+    },
+    "listed": {
+      type: "boolean",
+      description: "Whether subscriptions have it. An unlisted inbound still serves the apps that know it.",
+    },
+    "displayName": {
+      type: "string",
+      description: "What apps call it, if not its name. It may contain {USERNAME}, {DATA_USAGE}, {DATA_LIMIT}, {DATA_LEFT}, {DAYS_LEFT} and {EXPIRE_DATE}.",
+    },
+    "position": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100000,
+      description: "Its place in apps, from 1. Inbounds with 0 come last.",
+    },
     "advertise": {
       type: "array",
-      description: "Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME, host=NAME and security=tls as in a URL.",
+      description: "Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME, host=NAME and security=tls as in a URL. Further parameters, such as displayName or fingerprint, override those settings for one address.",
     },
     "enabled": {"type":"boolean","description":"Whether its worker runs it."},
     "split": {
@@ -6969,8 +7219,8 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "algorithm": {
       type: "string",
       default: "leastLoaded",
-      enum: ["leastLoaded","roundRobin"],
-      description: "How users are spread over its inbounds.",
+      enum: ["leastLoaded","roundRobin","all"],
+      description: "How users are spread over its inbounds. With all, apps list each as a location of its own.",
     },
     "split": {
       type: "string",
@@ -6989,8 +7239,8 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
     "algorithm": {
       type: "string",
-      enum: ["leastLoaded","roundRobin"],
-      description: "How users are spread over its inbounds.",
+      enum: ["leastLoaded","roundRobin","all"],
+      description: "How users are spread over its inbounds. With all, apps list each as a location of its own.",
     },
     "split": {
       type: "string",
@@ -7006,13 +7256,13 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   AddFallbackRequest: {
     "protocol": {
       type: "string",
-      enum: ["vless","trojan","shadowsocks","vmess"],
-      description: "Its protocol: vless (the default), trojan or shadowsocks.",
+      enum: ["vless","trojan","shadowsocks","vmess","hysteria2"],
+      description: "Its protocol: vless (the default), trojan, shadowsocks or hysteria2.",
     },
     "transport": {
       type: "string",
-      enum: ["tcp","xhttp","grpc","ws","httpupgrade"],
-      description: "Its transport. The default is grpc for VLESS, otherwise tcp.",
+      enum: ["tcp","xhttp","grpc","ws","httpupgrade","quic"],
+      description: "Its transport. The default is grpc for VLESS, quic for Hysteria2, otherwise tcp.",
     },
     "security": {
       type: "string",
@@ -7029,8 +7279,119 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "port": {
       type: "integer",
-      description: "Its port. The default is the inbound's if they can share it, otherwise a free one.",
+      description: "Its port. By default, Reality takes a free one. An advertised address, an own site and TLS keep the inbound's port if they can share it.",
     },
+    "masquerade": {
+      type: "string",
+      description: "The site that it looks like with Reality. The default is the inbound's.",
+    },
+  },
+  CreateExitRequest: {
+    "name": {
+      type: "string",
+      required: true,
+      description: "Its name: up to 128 printable characters.",
+    },
+    "proxy": {
+      type: "string",
+      default: "",
+      description: "A proxy to leave through: socks5://HOST:PORT or http://HOST:PORT.",
+    },
+    "username": {"type":"string","default":"","description":"The user name at the proxy."},
+    "password": {"type":"string","description":"The password at the proxy."},
+    "wireguard": {
+      type: "string",
+      description: "A WireGuard peer to leave through, such as WARP, as a configuration of wg-quick.",
+    },
+    "inbound": {
+      type: "string",
+      default: "",
+      description: "An inbound of another worker to leave through. By id; a request may give names.",
+    },
+    "sourceAddress": {
+      type: "string",
+      default: "",
+      description: "Another IP address of the worker to leave from.",
+    },
+    "splitList": {
+      type: "string",
+      default: "",
+      description: "The destinations that it takes. By id; a request may give names.",
+    },
+    "allTraffic": {
+      type: "boolean",
+      default: false,
+      description: "Whether it takes all that no exit with a split list takes.",
+    },
+    "routes": {
+      type: "array",
+      default: [],
+      description: "The routes whose traffic it takes; none for all. By id; a request may give names.",
+    },
+    "nodes": {
+      type: "array",
+      default: [],
+      description: "The workers that use it; none for all. Of a chain, the last worker counts. By id; a request may give names.",
+    },
+    "whenDown": {
+      type: "string",
+      default: "block",
+      enum: ["block","direct"],
+      description: "Whether its traffic is blocked while it is down, or goes on as if the exit did not exist.",
+    },
+    "probeUrl": {
+      type: "string",
+      default: "http://www.gstatic.com/generate_204",
+      description: "The URL on the internet that workers fetch through it. Any HTTP response counts.",
+    },
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
+  },
+  UpdateExitRequest: {
+    "name": {"type":"string","description":"Its name: up to 128 printable characters."},
+    "proxy": {
+      type: "string",
+      description: "A proxy to leave through: socks5://HOST:PORT or http://HOST:PORT.",
+    },
+    "username": {"type":"string","description":"The user name at the proxy."},
+    "password": {"type":"string","description":"The password at the proxy."},
+    "wireguard": {
+      type: "string",
+      description: "A WireGuard peer to leave through, such as WARP, as a configuration of wg-quick.",
+    },
+    "inbound": {
+      type: "string",
+      description: "An inbound of another worker to leave through. By id; a request may give names.",
+    },
+    "sourceAddress": {
+      type: "string",
+      description: "Another IP address of the worker to leave from.",
+    },
+    "splitList": {
+      type: "string",
+      description: "The destinations that it takes. By id; a request may give names.",
+    },
+    "allTraffic": {
+      type: "boolean",
+      description: "Whether it takes all that no exit with a split list takes.",
+    },
+    "routes": {
+      type: "array",
+      description: "The routes whose traffic it takes; none for all. By id; a request may give names.",
+    },
+    "nodes": {
+      type: "array",
+      description: "The workers that use it; none for all. Of a chain, the last worker counts. By id; a request may give names.",
+    },
+    "whenDown": {
+      type: "string",
+      enum: ["block","direct"],
+      description: "Whether its traffic is blocked while it is down, or goes on as if the exit did not exist.",
+    },
+    "probeUrl": {
+      type: "string",
+      description: "The URL on the internet that workers fetch through it. Any HTTP response counts.",
+    },
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   CreatePlanRequest: {
     "name": {
@@ -7077,6 +7438,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 1000,
       description: "From how many addresses a user may connect at once; 0 for any number.",
     },
+    "speedLimitMbps": {
+      type: "integer",
+      minimum: 0,
+      maximum: 10000,
+      description: "The megabits per second that a user gets in each direction on each worker; 0 for no limit.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdatePlanRequest: {
@@ -7115,6 +7482,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       minimum: 0,
       maximum: 1000,
       description: "From how many addresses a user may connect at once; 0 for any number.",
+    },
+    "speedLimitMbps": {
+      type: "integer",
+      minimum: 0,
+      maximum: 10000,
+      description: "The megabits per second that a user gets in each direction on each worker; 0 for no limit.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
@@ -7181,6 +7554,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 1000,
       description: "From how many addresses a user may connect at once; 0 for any number.",
     },
+    "speedLimitMbps": {
+      type: "integer",
+      minimum: 0,
+      maximum: 10000,
+      description: "The megabits per second that a user gets in each direction on each worker; 0 for no limit.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateUserRequest: {
@@ -7234,6 +7613,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       minimum: 0,
       maximum: 1000,
       description: "From how many addresses a user may connect at once; 0 for any number.",
+    },
+    "speedLimitMbps": {
+      type: "integer",
+      minimum: 0,
+      maximum: 10000,
+      description: "The megabits per second that a user gets in each direction on each worker; 0 for no limit.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },

@@ -134,7 +134,7 @@ public final class OpenApiDocument {
             case "row" -> "The row's key, with its slashes encoded as %2F.";
             case "command" -> "The id that the command's stream begins with.";
             case "joinString", "loadBalancer" -> "Its id.";
-            case "splitList", "userPlan" -> "Its name or id.";
+            case "exit", "splitList", "userPlan" -> "Its name or id.";
             case "repository", "snapshot" -> "Its name.";
             case "token" -> "An API token's name or id, or a subscription's secret.";
             default -> "The %s's name or id.".formatted(name);
