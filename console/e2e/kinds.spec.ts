@@ -57,6 +57,11 @@ test("a split list is edited on its page, within the API's bounds", async ({
   cluster,
 }) => {
   await cluster.api("POST", "split-lists", { name: "Banks", domains: ["bank.example"] });
+  await cluster.api("POST", "exits", {
+    name: "Office",
+    proxy: "socks5://192.0.2.1:1080",
+    splitList: "Banks",
+  });
   await enter("/clusters/self/routes");
   await open(page, "Banks");
   await click(page, "Edit…");

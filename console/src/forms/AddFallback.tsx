@@ -16,13 +16,16 @@ export default function AddFallback({ item, onClose }: { item: Route; onClose():
     <FormDialog
       scope="topology"
       title={`Add a fallback to ${item.name}`}
-      description="Each server of the route gets a second inbound with another protocol or transport. It uses the same port where possible. Apps with a sing-box, Mihomo or Xray profile switch by themselves. Other apps show one more line."
+      description="Each server of the route gets a second inbound with another protocol or transport. It also has another TLS fingerprint, and usually another port, which your provider's firewall must allow. Apps with a sing-box, Mihomo or Xray profile switch by themselves. Other apps show one more line."
       submit="Add fallback"
       form={form}
       action={action}
       onClose={onClose}
     >
       <ProtocolField />
+      {form.values.security === "reality" ? (
+        <form.Text name="masquerade" label="Masquerade site" optional help />
+      ) : null}
       {form.values.security === "tls" ? (
         <>
           <form.Text

@@ -3,6 +3,8 @@ import { More } from "~/ui/More";
 import { Notice } from "~/ui/Notice";
 import { SelectField } from "~/ui/SelectField";
 import { AcmeTerms, CertificateFields } from "./CertificateFields";
+import { COUNT_OR_NONE } from "./codecs";
+import { ConnectionFields } from "./ConnectionFields";
 import { MasqueradeFields } from "./MasqueradeFields";
 import { useEnclosingForm } from "./useForm";
 
@@ -15,11 +17,12 @@ const TLS: Stack = { ...REALITY, security: "tls" };
 const STACKS: readonly (readonly [label: string, Stack, hint: string])[] = [
   ["VLESS + Reality", REALITY, "Needs no domain"],
   ["VLESS + gRPC + Reality", { ...REALITY, transport: "grpc" }, "Few connections"],
-  ["VLESS + XHTTP + Reality", { ...REALITY, transport: "xhttp" }, "Only apps with Xray"],
+  ["VLESS + XHTTP + Reality", { ...REALITY, transport: "xhttp" }, "Not for sing-box"],
   ["VLESS + WebSocket + TLS", { ...TLS, transport: "ws" }, "For a CDN"],
   ["VLESS + gRPC + TLS", { ...TLS, transport: "grpc" }, "Few connections"],
-  ["VLESS + XHTTP + TLS", { ...TLS, transport: "xhttp" }, "Only apps with Xray"],
+  ["VLESS + XHTTP + TLS", { ...TLS, transport: "xhttp" }, "Not for sing-box"],
   ["Trojan + TLS", { ...TLS, protocol: "trojan" }, "Needs a domain"],
+  ["Hysteria2", { ...TLS, protocol: "hysteria2", transport: "quic" }, "Over UDP; needs a domain"],
   [
     "Shadowsocks 2022",
     { ...TLS, protocol: "shadowsocks", security: "none" },
@@ -58,7 +61,7 @@ export function ProtocolField(props: { onChange?(): void }) {
 }
 
 /** An inbound's site, names, certificate and addresses, as far as its protocol has them. */
-export function ProtocolSettings({ security, transport }: Stack) {
+export function ProtocolSettings({ protocol, security, transport }: Stack) {
   const form = useEnclosingForm<"UpdateInboundRequest">();
   return (
     <>
@@ -93,12 +96,16 @@ export function ProtocolSettings({ security, transport }: Stack) {
             hint="What apps may ask for, if not the site itself."
           />
         ) : null}
-        {transport === "tcp" ? null : (
+        {transport === "tcp" || transport === "quic" ? null : (
           <form.Text name="path" label={transport === "grpc" ? "gRPC service" : "Path"} optional />
         )}
         <form.Switch name="fallback" label="Fallback" help />
         <form.Switch name="enabled" label="Enabled" />
+        <form.Switch name="listed" label="Listed" help />
+        <form.Text name="displayName" label="Shown in apps as" optional help />
+        <form.Text name="position" label="Position in apps" as={COUNT_OR_NONE} placeholder="Last" />
       </More>
+      <ConnectionFields protocol={protocol} transport={transport} security={security} />
     </>
   );
 }

@@ -4,6 +4,7 @@ import { useEnclosingForm } from "./useForm";
 const ALGORITHMS = {
   leastLoaded: ["Least loaded", "A user goes to the inbound with the least traffic"],
   roundRobin: ["Round-robin", "Users are assigned in turn, regardless of traffic"],
+  all: ["Every location", "Apps list each inbound, and the user chooses"],
 } as const;
 
 export function RouteFields() {

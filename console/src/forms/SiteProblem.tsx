@@ -2,11 +2,9 @@ import type { ApiProblem } from "~/api/problem";
 import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
 
-const CODES = new Set(["masquerade_no_tls13", "masquerade_unreachable"]);
-
 /** Whether the problem concerns the masquerade site and can be overridden with `force`. */
 export function isSiteProblem(problem: ApiProblem | undefined): boolean {
-  return problem !== undefined && CODES.has(problem.code);
+  return problem !== undefined && problem.code.startsWith("masquerade_");
 }
 
 /** Shows a failed check of the masquerade site and offers to use the site anyway. */

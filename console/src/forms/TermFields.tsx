@@ -9,7 +9,7 @@ import { useEnclosingForm } from "./useForm";
 
 const OTHER = { value: "30d", label: "Another period" };
 
-/** The reset and the limits on devices, of a user or a plan. */
+/** The reset and the limits on devices and speed, of a user or a plan. */
 export function TermFields() {
   const form = useEnclosingForm<"UpdateUserRequest" | "UpdatePlanRequest">();
   const reset = form.values.reset || "never";
@@ -47,6 +47,13 @@ export function TermFields() {
           placeholder="No limit"
         />
       </FieldRow>
+      <form.Text
+        name="speedLimitMbps"
+        label="Speed"
+        as={COUNT_OR_NONE}
+        placeholder="No limit"
+        suffix="Mbit/s"
+      />
     </>
   );
 }

@@ -1,6 +1,6 @@
 import type { Cluster, Domain, JoinString, Node, NodeMetrics } from "~/api/types/cluster";
 import type { Flavor, Image, Instance, Pool, Volume } from "~/api/types/instance";
-import type { Inbound, Route, SplitList, User } from "~/api/types/vpn";
+import type { Exit, Inbound, Route, SplitList, User } from "~/api/types/vpn";
 import type { Event, Operation } from "~/api/types/work";
 import { type History, extend } from "./history";
 import { type Change, EMPTY, type LiveList, merge } from "./merge";
@@ -14,6 +14,7 @@ export interface Kinds {
   inbounds: Inbound;
   routes: Route;
   "split-lists": SplitList;
+  exits: Exit;
   users: User;
   images: Image;
   flavors: Flavor;
@@ -35,6 +36,7 @@ export const KIND_NAMES: readonly KindName[] = [
   "inbounds",
   "routes",
   "split-lists",
+  "exits",
   "users",
   "images",
   "flavors",

@@ -21,6 +21,10 @@ export const sections: Section[] = [
     Item: page(() => import("~/pages/routes/SplitLists"), "Item"),
   },
   {
+    to: `${SELF}/routes/exits`,
+    Item: page(() => import("~/pages/routes/Exits"), "Item"),
+  },
+  {
     to: `${SELF}/users`,
     nav: { label: "Users", icon: Users, count: (c) => c.users },
     List: page(() => import("~/pages/users/UsersPage")),

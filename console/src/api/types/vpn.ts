@@ -6,6 +6,7 @@ export type InboundState = api.Inbound["status"]["state"];
 export type InboundReason = NonNullable<api.Inbound["status"]["reason"]>;
 export type Traffic = api.Traffic;
 export type TrafficSum = Traffic["total"];
+export type Exit = api.Exit;
 export type SplitList = api.SplitList;
 export type SplitMode = api.Route["split"];
 export type Algorithm = api.Route["algorithm"];

@@ -21,7 +21,13 @@ export const { List, Item } = kindPages<UserPlan>({
     { name: "Reset", of: (plan) => resetLabel(plan.reset) },
     { name: "Routes", of: (plan) => plan.routeNames.join(", ") || "All" },
   ],
-  facts: [{ name: "Addresses at once", of: (plan) => plan.addressLimit || "No limit" }],
+  facts: [
+    { name: "Addresses at once", of: (plan) => plan.addressLimit || "No limit" },
+    {
+      name: "Speed",
+      of: (plan) => (plan.speedLimitMbps ? `${plan.speedLimitMbps} Mbit/s` : "No limit"),
+    },
+  ],
   create: { label: "New plan", form: NewPlan },
   actions: [editAction(EditPlan), removeAtOnce((id) => apiPath("plans/{userPlan}", id))],
 });

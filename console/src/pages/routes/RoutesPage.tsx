@@ -14,6 +14,7 @@ import { colourVar } from "~/topology/view/colours";
 import { useOnline } from "~/topology/view/useOnline";
 import { tableStyles as t } from "~/ui/Table";
 import { sentence } from "~/util/words";
+import { Exits } from "./Exits";
 import styles from "./RoutesPage.module.css";
 import { SplitLists } from "./SplitLists";
 
@@ -57,6 +58,7 @@ export function List() {
   return (
     <KindList kind={ROUTES} footer={toMap}>
       <SplitLists />
+      <Exits />
     </KindList>
   );
 }

@@ -40,6 +40,7 @@ export default itemPage<User>({
     { name: "Reset", of: (user) => resetLabel(user.reset) },
     { name: "Device limit", of: (user) => user.deviceLimit },
     { name: "Address limit", of: (user) => user.addressLimit },
+    { name: "Speed", of: (user) => user.speedLimitMbps && `${user.speedLimitMbps} Mbit/s` },
     { name: "Reseller", of: (user) => user.ownerName },
     { name: "Note", of: (user) => user.note },
   ],
