@@ -40,7 +40,7 @@ export_previous_release() {
             die "Cannot get buf from npm, or oasdiff from the Go module proxy."
         export COVEY_BUF COVEY_OASDIFF
     fi
-    if grep -qE '\.(Upgrade|UpgradeUnderLoad|Chaos)Test$' <<<"$classes"; then
+    if grep -qE '\.(Upgrade|ImportedUpgrade|UpgradeUnderLoad|Chaos)Test$' <<<"$classes"; then
         COVEY_PREVIOUS_RELEASE=$(previous_release) || die "Cannot build the previous release."
         export COVEY_PREVIOUS_RELEASE
     fi

@@ -19,7 +19,10 @@ echo second | covey config put notes/motd.txt -
 
 covey route create europe
 covey splitlist create home --domain bank.example
-covey exit create office --proxy socks5://127.0.0.1:1080 --split-list home --when-down direct
+# The previous release runs this script too.
+if covey exit list >/dev/null 2>&1; then
+    covey exit create office --proxy socks5://127.0.0.1:1080 --split-list home --when-down direct
+fi
 covey inbound create door --node one --port 4443 --masquerade 10.77.0.20:443 --route europe
 covey plan create basic --limit 100GB --reset monthly
 covey user create anna --on-plan basic --route europe --note 'paid in May'

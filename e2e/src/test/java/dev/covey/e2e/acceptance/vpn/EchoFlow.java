@@ -48,6 +48,9 @@ sealed interface EchoFlow extends AutoCloseable {
     record Tcp(Socket socket, String exit) implements EchoFlow {
 
         static Tcp open(SubscribedApp app, String user, String host) throws IOException {
+            if (app.socksPort == 0) {
+                return open(new Socket(), user, new InetSocketAddress(host, EchoInternet.PORT));
+            }
             var target = HostLiterals.isAddress(host)
                     ? new InetSocketAddress(host, EchoInternet.PORT)
                     : InetSocketAddress.createUnresolved(host, EchoInternet.PORT);
@@ -98,6 +101,11 @@ sealed interface EchoFlow extends AutoCloseable {
     record Udp(Socket control, DatagramSocket socket, String user) implements EchoFlow {
 
         static Udp open(SubscribedApp app, String user) throws IOException {
+            if (app.socksPort == 0) {
+                DatagramSocket direct = new DatagramSocket();
+                direct.connect(new InetSocketAddress(EchoInternet.ABROAD, EchoInternet.PORT));
+                return new Udp(new Socket(), direct, user);
+            }
             Socket control = new Socket(InetAddress.getLoopbackAddress(), app.socksPort);
             control.setSoTimeout(TIMEOUT_MILLIS);
             DataInputStream in = new DataInputStream(control.getInputStream());
@@ -112,12 +120,14 @@ sealed interface EchoFlow extends AutoCloseable {
 
         @Override
         public void ping(int timeoutMillis) throws IOException {
-            byte[] datagram = ByteBuffer.allocate(10 + user.length())
-                    .putInt(1)
-                    .put(InetAddress.ofLiteral(EchoInternet.ABROAD).getAddress())
-                    .putShort((short) EchoInternet.PORT)
-                    .put(Json.utf8(user))
-                    .array();
+            byte[] datagram = !control.isConnected()
+                    ? Json.utf8(user)
+                    : ByteBuffer.allocate(10 + user.length())
+                            .putInt(1)
+                            .put(InetAddress.ofLiteral(EchoInternet.ABROAD).getAddress())
+                            .putShort((short) EchoInternet.PORT)
+                            .put(Json.utf8(user))
+                            .array();
             socket.setSoTimeout(timeoutMillis);
             socket.send(new DatagramPacket(datagram, datagram.length));
             socket.receive(new DatagramPacket(datagram, datagram.length));

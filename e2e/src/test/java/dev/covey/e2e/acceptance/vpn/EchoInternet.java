@@ -67,6 +67,7 @@ final class EchoInternet implements AutoCloseable {
             exchange.getResponseBody().write(Json.utf8(country));
             exchange.close();
         });
+        lists.createContext("/generate_204", exchange -> exchange.sendResponseHeaders(204, -1));
         lists.start();
         var _ = threads.submit(this::accept);
         var _ = threads.submit(this::echoDatagrams);
@@ -92,6 +93,7 @@ final class EchoInternet implements AutoCloseable {
                 *.other.example.org A %2$s
                 *.domestic.example.org A %3$s
                 *.lan A %4$s
+                *.private.example.org A %4$s
                 END
                 cat >test.conf <<'END'
                 controls { };

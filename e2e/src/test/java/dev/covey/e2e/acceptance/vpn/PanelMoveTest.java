@@ -39,7 +39,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("acceptance")
 @Tag("long")
 final class PanelMoveTest {
-    private static final Path SAMPLES =
+    static final Path SAMPLES =
             Path.of("../importer/src/test/panels").toAbsolutePath().normalize();
     private static final Path GUIDE = Path.of("../docs/coming-from-a-vpn-panel.md");
     private static final Duration BOUND = Duration.ofMinutes(3);
@@ -83,7 +83,8 @@ final class PanelMoveTest {
         }
     }
 
-    private static Hosts start(TestMachines machines) {
+    /** Adds the hosts, with the names and certificates that the samples need. */
+    static Hosts network(TestMachines machines) {
         LabHost server = machines.host("one", 1);
         LabHost phone = machines.host("phone", 2);
         LabHost web = machines.host("web", 21);
@@ -94,11 +95,17 @@ final class PanelMoveTest {
         phone.run(NAMES
                 + "ip route add prohibit 11.77.0.21; echo '%s' >/root/ca.pem"
                         .formatted(server.run("cat /root/ca.pem")));
+        return new Hosts(machines, server, phone);
+    }
+
+    private static Hosts start(TestMachines machines) {
+        Hosts hosts = network(machines);
+        LabHost server = hosts.server();
         install(server, "covey", "#!/bin/sh\nexec env " + machines.command("\"$@\""));
         install(server, "x-ui", PANEL.replace("XRAY", TestMachines.program("xray", "COVEY_XRAY")));
         TestMachines.ready(
                 server, machines.start(server, "node", "create vpn --port-base 9440 --public-address vpn.example.com"));
-        return new Hosts(machines, server, phone);
+        return hosts;
     }
 
     private static void install(LabHost host, String name, String script) {
@@ -238,13 +245,13 @@ final class PanelMoveTest {
     }
 
     /** Leaves out the lines that are only messages. */
-    private static Stream<JsonNode> lines(JsonNode user) {
+    static Stream<JsonNode> lines(JsonNode user) {
         return user.path("links")
                 .valueStream()
                 .filter(link -> link.path("address").asString().matches("(vpn|fi|cdn)\\..*"));
     }
 
-    private static JsonNode userWithAllInbounds(String sample) throws IOException {
+    static JsonNode userWithAllInbounds(String sample) throws IOException {
         return users(sample)
                 .filter(user -> user.path("name").asString().startsWith("carla"))
                 .findFirst()

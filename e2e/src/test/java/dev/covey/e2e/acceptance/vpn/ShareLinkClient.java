@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import tools.jackson.databind.node.ObjectNode;
@@ -81,6 +82,15 @@ final class ShareLinkClient implements AutoCloseable {
                 .lines()
                 .filter(result -> result.endsWith(" " + BYTES))
                 .map(result -> lines.get(Integer.parseInt(result.split(" ")[0]) - FIRST_PORT))
+                .toList();
+    }
+
+    /** Starts a download through each line, which prints its response's headers and ends only if it is cut. */
+    List<RunningProcess> startEndlessDownloads() {
+        return IntStream.range(FIRST_PORT, FIRST_PORT + lines.size())
+                .mapToObj(port -> host.start(
+                        "download-" + port,
+                        "curl -sSv -o /dev/null --socks5 127.0.0.1:%d 11.77.0.21/endless".formatted(port)))
                 .toList();
     }
 

@@ -8,14 +8,17 @@ import dev.covey.e2e.lab.RunningProcess;
 enum SubscribedApp {
     XRAY("xray", "COVEY_XRAY", "run -c", 10808),
     SING_BOX("sing-box", "COVEY_SING_BOX", "run -c", 2080),
-    SING_BOX_TUN("sing-box-tun", "COVEY_SING_BOX", "run -c", 2080),
+    SING_BOX_TUN("sing-box-tun", "COVEY_SING_BOX", "run -c", 0),
     MIHOMO("mihomo", "COVEY_MIHOMO", "-d /root/mihomo -f", 7890);
 
     /** The file on the client's host with the certificates that apps trust. */
     static final String TRUSTED = "/root/trusted.crt";
 
     final String format;
+
+    /** 0 for an app that captures the device. */
     final int socksPort;
+
     private final String variable;
     private final String arguments;
 

@@ -38,9 +38,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * On a master and two workers, each app uses every protocol and transport, a chain of three hops and each split mode,
- * as a user of its own who is then disabled. Prints how long traffic went on after that command began, and the served
- * and the counted bytes.
+ * On a master and two workers, each app uses every protocol and transport, each type of exit, a chain of three hops and
+ * each split mode, as a user of its own who is then disabled. Prints how long traffic went on after that command began,
+ * and the served and the counted bytes.
  */
 @Tag("acceptance")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -65,7 +65,7 @@ final class VpnServiceTest {
                 return List.of(SubscribedApp.SING_BOX_TUN);
             }
             return inbound.contains("xhttp")
-                    ? List.of(SubscribedApp.XRAY)
+                    ? List.of(SubscribedApp.XRAY, SubscribedApp.MIHOMO)
                     : List.of(SubscribedApp.XRAY, SubscribedApp.SING_BOX, SubscribedApp.MIHOMO);
         }
 
@@ -83,7 +83,9 @@ final class VpnServiceTest {
             new Offer("reality", REALITY),
             new Offer("xhttp-reality", "--port 443 --transport xhttp " + REALITY),
             new Offer("grpc-reality", "--transport grpc --server-name site.test " + REALITY),
-            new Offer("xhttp-tls", TLS + "a.example --transport xhttp"),
+            new Offer(
+                    "xhttp-tls",
+                    TLS + "a.example --transport xhttp --xhttp-mode stream-up --xhttp-padding 1500-2500 --multiplex 4"),
             new Offer(
                     "grpc-tls",
                     "--port 443 --security tls --server-name b.example --transport grpc"
@@ -94,13 +96,24 @@ final class VpnServiceTest {
             new Offer("vmess-ws", TLS + "a.example --protocol vmess --transport ws"),
             new Offer("ss-2022", "--protocol shadowsocks"),
             new Offer("ss-legacy", "--protocol shadowsocks --cipher chacha20-ietf-poly1305"),
-            new Offer("three-hops", "--hop one --hop five " + REALITY),
+            new Offer("hysteria2", TLS + "a.example --protocol hysteria2"),
+            new Offer(
+                    "disguised",
+                    TLS
+                            + "c.example --transport ws --tls-fingerprint safari --alpn http/1.1 --fragment 100-200,10-20 --multiplex 8"),
+            new Offer("exit-socks", REALITY),
+            new Offer("exit-http", REALITY),
+            new Offer("exit-wireguard", REALITY),
+            new Offer("exit-worker", REALITY),
+            new Offer("exit-address", REALITY),
+            new Offer("three-hops", "--hop one --hop five --tls-fingerprint firefox " + REALITY),
             new Offer("split-all", REALITY, "all"),
             new Offer("split-except", REALITY, "except --split-list home"),
             new Offer("split-only", REALITY, "only --split-list home"),
             new Offer("split-device", REALITY, "except --split-list home"));
 
-    record Hosts(VpnTestCluster cluster, LabHost laptop, EchoInternet internet, ExecutorService onLaptop)
+    record Hosts(
+            VpnTestCluster cluster, LabHost laptop, EchoInternet internet, ExecutorService onLaptop, ExitServers exits)
             implements AutoCloseable {
         @Override
         public void close() throws IOException {
@@ -128,7 +141,12 @@ final class VpnServiceTest {
         LabHost laptop = machines.host("laptop", 23);
         try {
             EchoInternet internet = new EchoInternet(machines.host("internet", 22), laptop);
-            return new Hosts(cluster, laptop, internet, Executors.newCachedThreadPool(laptop.threads()));
+            return new Hosts(
+                    cluster,
+                    laptop,
+                    internet,
+                    Executors.newCachedThreadPool(laptop.threads()),
+                    new ExitServers(cluster, internet));
         } catch (Exception e) {
             throw new AssertionError(e);
         }
@@ -182,6 +200,44 @@ final class VpnServiceTest {
         softly.assertAll();
     }
 
+    @Test
+    @Order(4)
+    void anExitThatIsDownBlocksItsSitesOrLetsThemGoDirect() throws Exception {
+        SellerChapter.play(CLUSTER.get(), "exit-socks", SellerChapter::exitGoesDown);
+    }
+
+    @Test
+    @Order(5)
+    void aSpeedLimitSlowsOpenConnections() throws Exception {
+        SellerChapter.play(CLUSTER.get(), "reality", SellerChapter::speedIsLimited);
+    }
+
+    @Test
+    @Order(6)
+    void aHysteriaClientThatChangesItsAddressIsOneClientAndCanBeCut() throws Exception {
+        SellerChapter.play(CLUSTER.get(), "hysteria2", SellerChapter::addressChanges);
+    }
+
+    @Test
+    @Order(7)
+    void aFallbackTakesOverWhenAPortIsBlocked() throws Exception {
+        cluster.workers().getFirst().run("echo %s www.gstatic.com >>/etc/hosts".formatted(EchoInternet.ABROAD));
+        cluster.covey("route add-fallback split-all");
+        until(
+                "the fallback is active",
+                () -> TestMachines.asked(cluster.active().orElseThrow(), "routes/split-all")
+                                .at("/status/live")
+                                .asInt()
+                        == 2);
+        SellerChapter.play(CLUSTER.get(), "split-all", SellerChapter::portIsBlocked);
+    }
+
+    @Test
+    @Order(8)
+    void aServerThatHasUsedItsQuotaLeavesSubscriptions() throws Exception {
+        SellerChapter.play(CLUSTER.get(), "trojan", SellerChapter::quotaIsUsed);
+    }
+
     private void create() {
         LabHost master = cluster.active().orElseThrow();
         master.run("cd /root; echo '%s' >b.pem; openssl x509 -in b.pem >b.crt; openssl pkey -in b.pem >b.key"
@@ -197,6 +253,7 @@ final class VpnServiceTest {
             cluster.covey("inbound %s --node four --route %s %s".formatted(named, offer.name(), offer.inbound()));
             offer.apps().forEach(app -> users.append("%s,%s,offer=%2$s\n".formatted(offer.user(app), offer.name())));
         }
+        CLUSTER.get().exits().createExits();
         master.run("printf '%s' >/root/users.csv".formatted(users));
         cluster.covey("user import-csv /root/users.csv");
         until(
@@ -235,6 +292,11 @@ final class VpnServiceTest {
     private List<EchoFlow> open(Offer offer, SubscribedApp app) throws IOException {
         String user = offer.user(app);
         boolean only = offer.split().startsWith("only");
+        if (app == SubscribedApp.SING_BOX_TUN) {
+            until(
+                    "sing-box captures the device",
+                    () -> laptop.run("ip route get " + EchoInternet.ABROAD).contains("dev tun"));
+        }
         EchoFlow.Tcp tcp = Awaitility.await(user)
                 .pollInSameThread()
                 .atMost(Duration.ofSeconds(40))
@@ -244,15 +306,19 @@ final class VpnServiceTest {
                         _ -> true);
         assertThat(tcp.exit())
                 .as(user)
-                .isEqualTo(cluster.workers()
-                        .get(offer.inbound().contains("--hop") ? 1 : 0)
-                        .address());
+                .isEqualTo(
+                        offer.name().startsWith("exit")
+                                ? CLUSTER.get().exits().addressOf(offer.name())
+                                : cluster.workers()
+                                        .get(offer.inbound().contains("--hop") ? 1 : 0)
+                                        .address());
         tcp.transfer();
         if (app == SubscribedApp.SING_BOX_TUN) {
-            // Its proxy port opens before it has set its routes.
-            VpnTestCluster.until(
-                    "sing-box captures the device",
-                    () -> laptop.run("ip route get " + EchoInternet.ABROAD).contains("dev tun"));
+            assertThat(laptop.run("ss -Hltn src 127.0.0.1")).as("open proxies").isBlank();
+            assertThat(laptop.run(
+                            "curl -s -m 20 -o /dev/null -w '%{http_code}' -H Host:a.other.example.org '[2a01::1]'"))
+                    .as("a site's IPv6 address, through a worker that has no route to it")
+                    .isEqualTo("404");
         }
         if (!offer.split().isEmpty()) {
             checkSplit(app, user, !offer.split().startsWith("except"), !only);
