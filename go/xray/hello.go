@@ -63,7 +63,9 @@ func readHello(from buf.Reader) (received, message []byte) {
 		}
 		data, err := from.ReadMultiBuffer()
 		for _, part := range data {
-			received = append(received, part.Bytes()...)
+			if part != nil { // Xray returns one beside an error
+				received = append(received, part.Bytes()...)
+			}
 		}
 		buf.ReleaseMulti(data)
 		if err != nil {

@@ -211,7 +211,7 @@ final class RoutingRules {
         }
         String outbound = exit.via().map(via -> use(via.outbound())).orElse(BaseConfig.BLOCK);
         String network = item.getDirectWhenDown()
-                        && exit.via().filter(ExitOutbound::carriesUdp).isEmpty()
+                        && exit.via().filter(ExitOutbound::supportsUdp).isEmpty()
                 ? "tcp"
                 : "tcp,udp";
         if (item.getAllTraffic()) {

@@ -13,6 +13,8 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.SSLSocket;
@@ -64,6 +66,22 @@ final class MasqueradeRelayTest extends XrayFixture {
                     .as("the site would answer with an alert")
                     .isEqualTo(-1);
         }
+    }
+
+    @Test
+    void aBrokenClientHelloDoesNotCrashTheCore() throws Exception {
+        int port = open().port();
+        String core = driver.ensureRunning();
+        for (String start :
+                List.of("", "16", "1603010000", "160301ffff01", "160301000401000000", "160301000401ffffff")) {
+            try (Socket stranger = dial(port)) {
+                stranger.getOutputStream().write(HexFormat.of().parseHex(start));
+                stranger.shutdownOutput();
+                firstByte(stranger);
+            }
+        }
+        assertThat(passes(dial(port), "localhost")).isTrue();
+        assertThat(driver.ensureRunning()).isEqualTo(core);
     }
 
     @Test
