@@ -32,7 +32,7 @@ final class DefaultVpnSetup {
     private static final String API = "/v1/clusters/self";
 
     /** Well-known sites that are served all over the world. None is used without passing its check. */
-    static final List<String> SITES = List.of(
+    private static final List<String> SITES = List.of(
             "www.amd.com",
             "www.nvidia.com",
             "www.samsung.com",
@@ -109,7 +109,7 @@ final class DefaultVpnSetup {
     }
 
     /** The node's random id decides where the search starts, so that clusters look like different sites. */
-    boolean createWithDefaultSite(Api.CreateInboundRequest body, String nodeId) {
+    private boolean createWithDefaultSite(Api.CreateInboundRequest body, String nodeId) {
         List<String> sites = new ArrayList<>(SITES);
         Collections.rotate(sites, nodeId.hashCode());
         Clock clock = Clock.system();

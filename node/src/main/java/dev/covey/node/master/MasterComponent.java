@@ -37,7 +37,6 @@ import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
-import dev.covey.master.vpn.inbounds.RealityProbe;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.ControlPlane;
 import dev.covey.master.wiring.MasterApi;

@@ -1,9 +1,10 @@
-package dev.covey.master.vpn.inbounds;
+package dev.covey.node.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.TestPrograms;
+import dev.covey.master.vpn.inbounds.SiteProbe;
 import dev.covey.model.net.HostPort;
+import dev.covey.node.master.RealityProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -23,7 +24,7 @@ final class RealityProbeTest {
     })
     void theFindingNamesWhyRealityCannotUseASite(
             int padding, String options, SiteProbe.Finding expected, @TempDir Path directory) throws IOException {
-        var probe = new RealityProbe(Optional.of(TestPrograms.need("COVEY_XRAY", "xray")));
+        var probe = new RealityProbe(Optional.of(Path.of(VpnApp.program("COVEY_XRAY"))));
         String script = """
                 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost \\
                     -addext nsComment=x%s -keyout key.pem -out server.pem

@@ -1,6 +1,7 @@
-package dev.covey.master.vpn.inbounds;
+package dev.covey.node.master;
 
 import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.vpn.inbounds.SiteProbe;
 import dev.covey.model.net.HostPort;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.runtime.task.Deadline;
