@@ -87,11 +87,21 @@ type exitRouter struct {
 }
 
 func (r exitRouter) PickRoute(ctx routing.Context) (routing.Route, error) {
-	if r.exits.policy.Load().Resolve && r.exits.idleTimeout(ctx.GetInboundTag()) > 0 &&
-		len(ctx.GetTargetIPs()) == 0 {
+	if r.exits.idleTimeout(ctx.GetInboundTag()) == 0 {
+		return r.Router.PickRoute(ctx)
+	}
+	ctx = canonicalName{ctx}
+	if r.exits.policy.Load().Resolve && len(ctx.GetTargetIPs()) == 0 {
 		ctx = resolving.ContextWithDNSClient(ctx, r.exits.resolver)
 	}
 	return r.Router.PickRoute(ctx)
+}
+
+// canonicalName makes "Example.com." match what "example.com" matches.
+type canonicalName struct{ routing.Context }
+
+func (c canonicalName) GetTargetDomain() string {
+	return strings.ToLower(strings.TrimSuffix(c.Context.GetTargetDomain(), "."))
 }
 
 // probe succeeds if any HTTP response arrives through an exit.
@@ -207,7 +217,7 @@ func (r *exitReader) ReadMultiBufferTimeout(timeout time.Duration) (buf.MultiBuf
 func (r *exitReader) filter(data buf.MultiBuffer, err error) (buf.MultiBuffer, error) {
 	r.timer.Update()
 	return slices.DeleteFunc(data, func(packet *buf.Buffer) bool {
-		elsewhere := packet.UDP != nil && packet.UDP.NetAddr() != r.to.NetAddr()
+		elsewhere := packet != nil && packet.UDP != nil && packet.UDP.NetAddr() != r.to.NetAddr()
 		if elsewhere {
 			packet.Release()
 		}

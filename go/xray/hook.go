@@ -14,6 +14,7 @@ import (
 	"github.com/xtls/xray-core/features/outbound"
 	"github.com/xtls/xray-core/features/policy"
 	"github.com/xtls/xray-core/features/routing"
+	routed "github.com/xtls/xray-core/features/routing/session"
 	"github.com/xtls/xray-core/features/stats"
 	"github.com/xtls/xray-core/transport"
 	"google.golang.org/protobuf/types/known/emptypb"
@@ -82,10 +83,11 @@ func newTrackedInstance(config *core.Config, report func(event)) (*core.Instance
 	}
 	d := instance.GetFeature(routing.DispatcherType()).(*checkedDispatcher)
 	d.exits = e
+	router := exitRouter{instance.GetFeature(routing.RouterType()).(routing.Router), e}
 	return instance, t, d.Init(
 		&dispatcher.Config{},
-		trackedOutbounds{e.outbounds, t},
-		exitRouter{instance.GetFeature(routing.RouterType()).(routing.Router), e},
+		trackedOutbounds{e.outbounds, t, router},
+		router,
 		instance.GetFeature(policy.ManagerType()).(policy.Manager),
 		instance.GetFeature(stats.ManagerType()).(stats.Manager))
 }
@@ -93,6 +95,7 @@ func newTrackedInstance(config *core.Config, report func(event)) (*core.Instance
 type trackedOutbounds struct {
 	outbound.Manager
 	tracker *tracker
+	router  routing.Router
 }
 
 func (m trackedOutbounds) GetHandler(tag string) outbound.Handler {
@@ -107,15 +110,34 @@ func (m trackedOutbounds) wrap(handler outbound.Handler) outbound.Handler {
 	if handler == nil {
 		return nil
 	}
-	return trackedOutbound{m.tracker.exits.guard(handler), m.tracker}
+	return trackedOutbound{handler, m}
 }
 
 type trackedOutbound struct {
 	outbound.Handler
-	tracker *tracker
+	all trackedOutbounds
 }
 
 // Dispatch returns when the connection has ended.
 func (h trackedOutbound) Dispatch(ctx context.Context, link *transport.Link) {
-	h.tracker.serve(ctx, link, h.Handler)
+	handler, t := h.Handler, h.all.tracker
+	if awaitLateName(ctx, link, t.exits) {
+		handler = h.all.route(ctx)
+	}
+	if handler == nil {
+		common.Interrupt(link.Reader)
+		common.Interrupt(link.Writer)
+		return
+	}
+	t.serve(ctx, link, t.exits.guard(handler))
+}
+
+// route returns nil if no outbound takes the connection.
+func (m trackedOutbounds) route(ctx context.Context) outbound.Handler {
+	route, err := m.router.PickRoute(routed.AsRoutingContext(ctx))
+	if err != nil {
+		return nil
+	}
+	lastOutbound(ctx).Tag = route.GetOutboundTag()
+	return m.Manager.GetHandler(route.GetOutboundTag())
 }
