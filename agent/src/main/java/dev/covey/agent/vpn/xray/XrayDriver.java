@@ -162,7 +162,7 @@ public final class XrayDriver implements VpnDriver {
         CoreProcess.Running process = supervisor.ensureRunning().core();
         String running = process.epoch();
         if (!running.equals(core)) {
-            coreIsCurrent = process.staleSettings().isEmpty() && (!process.staleProgram() || connections.isCurrent());
+            coreIsCurrent = process.staleSettings().isEmpty() && connections.isCurrent();
             speeds.reset();
             core = running;
             tags.clear();
@@ -455,7 +455,8 @@ public final class XrayDriver implements VpnDriver {
     /** Runs right after a reading, so that the traffic served without an agent is counted. */
     private void restartIfStale(CoreSupervisor.CoreHandle handle) {
         List<String> stale = handle.core().staleSettings();
-        if (stale.isEmpty() && !handle.core().epoch().equals(outgrownCore)) {
+        boolean outgrown = handle.core().staleProgram() && handle.core().epoch().equals(outgrownCore);
+        if (stale.isEmpty() && !outgrown) {
             return;
         }
         String text = stale.isEmpty()
@@ -489,6 +490,10 @@ public final class XrayDriver implements VpnDriver {
                 .ifPresent(old -> warnings.add(
                         "The VPN core still runs the previous version of Xray. At a quiet time, run 'kill %d' on this node; users then reconnect."
                                 .formatted(old.process().pid())));
+        if (!core.isEmpty() && core.equals(outgrownCore)) {
+            warnings.add(
+                    "The VPN core is too old for exits, speed limits and Hysteria2. If COVEY_XRAY is set, remove it.");
+        }
         log.warning().ifPresent(warnings::add);
         supervisor.problem().ifPresent(warnings::add);
         return warnings;
