@@ -57,11 +57,6 @@ test("a split list is edited on its page, within the API's bounds", async ({
   cluster,
 }) => {
   await cluster.api("POST", "split-lists", { name: "Banks", domains: ["bank.example"] });
-  await cluster.api("POST", "exits", {
-    name: "Office",
-    proxy: "socks5://192.0.2.1:1080",
-    splitList: "Banks",
-  });
   await enter("/clusters/self/routes");
   await open(page, "Banks");
   await click(page, "Edit…");
@@ -82,9 +77,15 @@ test("a split list is edited on its page, within the API's bounds", async ({
 
 test("routes, plans and accounts have pages", async ({ page, enter, cluster }) => {
   await cluster.api("POST", "plans", { name: "basic" });
+  await cluster.api("POST", "exits", {
+    name: "Office",
+    proxy: "socks5://192.0.2.1:1080",
+    allTraffic: true,
+  });
   await cluster.api("POST", "join-strings", {});
   for (const [list, name] of [
     ["/clusters/self/routes", "Europe"],
+    ["/clusters/self/routes", "Office"],
     ["/clusters/self/plans", "basic"],
     ["/settings/tokens", "billing"],
     ["/settings/administrators", "maren"],

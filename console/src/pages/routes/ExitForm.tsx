@@ -40,7 +40,12 @@ export function NewExit({ onClose }: { onClose(): void }) {
       onClose={onClose}
     >
       <form.Text name="name" label="Name" placeholder="WARP" />
-      <SelectField label="Leaves through" value={type} choices={TYPES} onChange={setType} />
+      <SelectField<ExitType>
+        label="Leaves through"
+        value={type}
+        choices={TYPES}
+        onChange={setType}
+      />
       <TargetFields type={type} />
       <TrafficFields />
     </FormDialog>

@@ -23,11 +23,18 @@ final class OneOwnerTest {
 
     /** The classes that a rule matches although it does not concern them, each with the reason. */
     private static final Map<String, String> EXEMPT = Map.of(
-            "DnsListener", "It only listens.",
-            "ForwardOnlyResolver", "It asks the kernel for a route, and sends nothing.",
-            "CloudServerSpec", "Its ports and its address are a cloud's.",
-            "LinkedClusterSpec", "Its addresses are another cluster's.",
-            "SegmentSpec", "It is a part of a network, which has claimed the range.");
+            "DnsListener",
+            "It only listens.",
+            "ForwardOnlyResolver",
+            "It asks the kernel for a route, and sends nothing.",
+            "CloudServerSpec",
+            "Its ports and its address are a cloud's.",
+            "ExitSpec",
+            "It only sends from an address, which any number of programs can do.",
+            "LinkedClusterSpec",
+            "Its addresses are another cluster's.",
+            "SegmentSpec",
+            "It is a part of a network, which has claimed the range.");
 
     /** The members that make or prepare a connection, in the JDK and in the masters' libraries. */
     private static final Pattern DIALS = Pattern.compile(String.join(

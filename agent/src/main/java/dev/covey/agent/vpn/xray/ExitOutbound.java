@@ -42,7 +42,7 @@ record ExitOutbound(CoreOutbound outbound, boolean onlyIpv6) {
     }
 
     /** HTTP's method CONNECT carries only TCP. */
-    boolean carriesUdp() {
+    boolean supportsUdp() {
         return !outbound.protocol().equals("http");
     }
 

@@ -54,7 +54,7 @@ final class ExitServers {
                         "exit-http",
                         "--when-down direct --proxy http" + proxy,
                         "exit-wireguard",
-                        "--wireguard /root/wg.conf",
+                        "--node four --wireguard /root/wg.conf",
                         "exit-worker",
                         "--inbound " + VpnTestCluster.inbound(cluster.workers().getLast()),
                         "exit-address",

@@ -126,6 +126,10 @@ public record ExitKind(StoreSealer seals) {
                 "proxy",
                 "or a WireGuard configuration, an inbound or a source address is required, and only one of them.");
         OutboundPolicy.checkField("wireguard", peer);
+        FieldChecks.require(
+                peer.isEmpty() || given.nodes().size() == 1,
+                "nodes",
+                "must name one worker, because a WireGuard key works on one machine at a time.");
         boolean stillUsed = spec.wireguardPeer().isEmpty() ? !given.username().isEmpty() : !peer.isEmpty();
         return new ExitSpec(
                 given.withPassword(Optional.empty()).withWireguard(Optional.empty()),
