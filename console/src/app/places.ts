@@ -22,6 +22,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
     "cluster scale",
   ),
   ...at("Inbounds", `${MAP}/inbounds`, "inbound"),
+  ...at("Routes", `${MAP}/routes`, "exit"),
   ...at("Users", `${MAP}/users`, "user"),
   ...at("Panels", `${MAP}/panels`, "panel"),
   ...at("Instances", `${MAP}/instances`, "instance"),
