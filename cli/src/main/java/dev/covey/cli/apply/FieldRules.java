@@ -18,6 +18,7 @@ final class FieldRules {
             Api.CreateInboundRequest.PRIVATE_KEY,
             Api.CreateInboundRequest.SERVER_KEY,
             Api.AddDomainRequest.KEY,
+            Api.CreateExitRequest.WIREGUARD,
             Api.CreateSecretRequest.VALUE);
     private static final Set<String> SEALED =
             Set.of(Api.CreateInstanceRequest.ENVIRONMENT, Api.CreateInstanceRequest.USER_DATA);

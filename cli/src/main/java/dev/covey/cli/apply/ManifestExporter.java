@@ -128,8 +128,20 @@ public final class ManifestExporter {
             manifest.set(Api.CreateSecretRequest.VALUE, fromEnv("COVEY_SECRET_" + name))
                     .remove(Api.CreateSecretRequest.GENERATE);
         }
+        if (kind.word().equals("exit")) {
+            secretOfExit(manifest).ifPresent(field -> manifest.set(field, fromEnv("COVEY_EXIT_" + name + "_" + field)));
+        }
         removeDerived(kind, manifest);
         return manifest;
+    }
+
+    /** The type of an exit decides which secret it has. */
+    private static Optional<String> secretOfExit(ObjectNode manifest) {
+        Api.CreateExitRequest exit = Api.CreateExitRequest.of(manifest);
+        return (exit.proxy() + exit.inbound() + exit.sourceAddress()).isEmpty()
+                ? Optional.of(Api.CreateExitRequest.WIREGUARD)
+                : Optional.of(Api.CreateExitRequest.PASSWORD)
+                        .filter(_ -> !exit.username().isEmpty());
     }
 
     /** Removes the fields that the API shows although they follow from others, and that it would not take back. */

@@ -251,6 +251,22 @@ final class ApplyCommandTest {
     }
 
     @Test
+    void anExportNamesTheSecretsOfExits() throws IOException {
+        Files.writeString(
+                directory.resolve("wg"),
+                "PrivateKey=%1$s\nAddress=10.9.0.2/32\nPublicKey=%1$s\nEndpoint=a.example:1"
+                        .formatted("S".repeat(42) + "A="));
+        apply("""
+                - {kind: exit, name: a, allTraffic: true, proxy: "http://a:1", username: u,
+                   password: {fromFile: secret}}
+                - {kind: exit, name: b, allTraffic: true, nodes: [master-1], wireguard: {fromFile: wg}}
+                """).succeeded();
+        String exported = cluster.covey("export").succeeded();
+        assertThat(exported).contains("fromEnv: COVEY_EXIT_A_PASSWORD", "fromEnv: COVEY_EXIT_B_WIREGUARD");
+        withoutWrite(exported).succeeded();
+    }
+
+    @Test
     void aUsersPlanAndResellerAreDeclaredByName() throws IOException {
         String sold = """
                 - {kind: user, name: fern, plan: basic, owner: rita, reset: never, deviceLimit: 0}
