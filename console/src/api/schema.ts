@@ -6890,7 +6890,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "fingerprint": {
       type: "string",
       default: "chrome",
-      description: "The browser whose TLS handshake apps imitate: chrome, firefox, safari, ios, edge, qq, random or randomized. Without Reality also android and 360.",
+      description: "The browser whose TLS handshake apps imitate: chrome, firefox, safari, ios, edge, qq or random. With Reality also randomized.",
     },
     "alpn": {
       type: "array",
@@ -7074,7 +7074,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "fingerprint": {
       type: "string",
-      description: "The browser whose TLS handshake apps imitate: chrome, firefox, safari, ios, edge, qq, random or randomized. Without Reality also android and 360.",
+      description: "The browser whose TLS handshake apps imitate: chrome, firefox, safari, ios, edge, qq or random. With Reality also randomized.",
     },
     "alpn": {
       type: "array",

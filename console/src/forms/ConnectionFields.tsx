@@ -4,8 +4,7 @@ import { More } from "~/ui/More";
 import { COUNT_OR_NONE, listOf } from "./codecs";
 import { useEnclosingForm } from "./useForm";
 
-const FINGERPRINTS = ["chrome", "firefox", "safari", "ios", "edge", "qq", "random", "randomized"];
-const WITHOUT_TLS_1_3 = ["android", "360"];
+const FINGERPRINTS = ["chrome", "firefox", "safari", "ios", "edge", "qq", "random"];
 const XHTTP_MODES = ["auto", "packet-up", "stream-up", "stream-one"];
 
 function choices(words: readonly string[]) {
@@ -33,9 +32,7 @@ export function ConnectionFields(props: Pick<Inbound, "protocol" | "transport" |
           name="fingerprint"
           label="TLS fingerprint"
           hint="The browser that apps imitate."
-          choices={choices(
-            security === "reality" ? FINGERPRINTS : [...FINGERPRINTS, ...WITHOUT_TLS_1_3],
-          )}
+          choices={choices(security === "reality" ? [...FINGERPRINTS, "randomized"] : FINGERPRINTS)}
         />
         <form.Text
           name="fragment"

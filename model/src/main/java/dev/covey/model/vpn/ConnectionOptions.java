@@ -12,8 +12,8 @@ import java.util.Set;
 /**
  * How the connections of apps look to a censor.
  *
- * @param fingerprint The browser whose TLS handshake apps imitate: chrome, firefox, safari, ios, edge, qq, random or
- *     randomized. Without Reality also android and 360.
+ * @param fingerprint The browser whose TLS handshake apps imitate: chrome, firefox, safari, ios, edge, qq or random.
+ *     With Reality also randomized.
  * @param alpn The protocols that apps offer in TLS: h2, http/1.1 or h3. By default the transport decides.
  * @param multiplex How many connections may share one tunnel; 0 for no multiplexing.
  * @param fragment Makes apps send the TLS ClientHello in pieces, such as 100-200,10-20 for their bytes and the
@@ -54,9 +54,12 @@ public record ConnectionOptions(
     /** Xray's limit for the connections in one tunnel. */
     public static final int MAX_MULTIPLEX = 128;
 
-    /** Those that Xray, sing-box and Mihomo all know. sing-box refuses a whole profile that has another. */
+    /**
+     * Those that Xray, sing-box and Mihomo all know. sing-box refuses a whole profile that has another. The
+     * fingerprints android and 360 are left out, because they lack TLS 1.3 and HTTP/2.
+     */
     private static final List<String> FINGERPRINTS =
-            List.of("chrome", "firefox", "safari", "ios", "edge", "qq", "random", "randomized", "android", "360");
+            List.of("chrome", "firefox", "safari", "ios", "edge", "qq", "random", "randomized");
 
     /** The padding is in a header, and Xray takes 8,192 bytes of headers. */
     private static final int MAX_PADDING_BYTES = 7000;
@@ -98,9 +101,10 @@ public record ConnectionOptions(
                         || fragmentation().filter(HelloFragments::splitsRecords).isEmpty(),
                 "fragment",
                 "needs TLS or Reality, unless it names the writes to split, as in 100-200,10-20,1-3.");
-        if (stack.security() == ProtocolStack.Security.REALITY) {
-            checkFitsReality();
-        }
+        FieldChecks.require(
+                stack.security() != ProtocolStack.Security.TLS || !fingerprint.equals("randomized"),
+                "fingerprint",
+                "cannot be randomized with TLS, because half of those handshakes fail. Use random.");
         FieldChecks.require(
                 multiplex == 0 || !stack.overTcp(ProtocolStack.Protocol.VLESS),
                 "multiplex",
@@ -119,13 +123,6 @@ public record ConnectionOptions(
         }
     }
 
-    void checkFitsReality() {
-        FieldChecks.require(
-                !fingerprint.matches("android|360"),
-                "fingerprint",
-                "cannot be android or 360 with Reality or with hops, which need TLS 1.3.");
-    }
-
     private void checkAlpn(ProtocolStack stack) {
         FieldChecks.require(
                 stack.security() == ProtocolStack.Security.TLS,
@@ -139,7 +136,9 @@ public record ConnectionOptions(
             case TCP -> FieldChecks.require(!usesQuic(), "alpn", "must include h2 or http/1.1.");
             case XHTTP ->
                 FieldChecks.require(
-                        alpn.size() == 1 || alpn.contains("h2"), "alpn", "must be one protocol, or include h2.");
+                        usesQuic() || alpn.contains("h2"),
+                        "alpn",
+                        "must include h2 for XHTTP, because every browser's fingerprint offers it.");
         }
     }
 

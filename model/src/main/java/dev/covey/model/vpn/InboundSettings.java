@@ -109,9 +109,7 @@ public record InboundSettings(
         FieldChecks.asOne(
                 () -> checkAdvertised(advertised, stack, acceptedNames(tls.serverNames(), site.masquerade())));
         FieldChecks.asOne(() -> checkOptions(advertised, stack, connection, listing));
-        if (!chain.hops().isEmpty()) {
-            connection.checkFitsReality();
-        }
+
         boolean reality = stack.security() == ProtocolStack.Security.REALITY;
         boolean hasRealityKeys = keys.privateKey().isPresent()
                 || !keys.shortIds().orElse(List.of()).isEmpty();
@@ -180,10 +178,6 @@ public record InboundSettings(
                     !options.usesQuic() || !stack.usesTcpPort(),
                     "alpn",
                     "can be h3 alone only for the advertised address of a CDN.");
-        }
-        // Probes use the inbound's own fingerprint, even if every address overrides it.
-        if (stack.security() == ProtocolStack.Security.REALITY) {
-            options.checkFitsReality();
         }
         for (String text : addresses) {
             AdvertisedAddress address = AdvertisedAddress.parse(text, 443);

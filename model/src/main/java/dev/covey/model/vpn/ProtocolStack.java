@@ -3,7 +3,6 @@ package dev.covey.model.vpn;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
 import dev.covey.model.SinceLevel;
-import dev.covey.model.json.EnumNames;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -116,8 +115,7 @@ public record ProtocolStack(
                 "can be reality only for VLESS and Trojan over tcp, xhttp or grpc.");
         switch (transport) {
             case TCP, QUIC ->
-                FieldChecks.require(
-                        path.isEmpty(), "path", "cannot be set for the transport " + EnumNames.of(transport) + ".");
+                FieldChecks.require(path.isEmpty(), "path", "cannot be set for the transports tcp and quic.");
             case GRPC ->
                 FieldChecks.that(path.matches("[\\w.~-]{0,200}"), "path", "a gRPC service name without slashes", path);
             case XHTTP, WS, HTTPUPGRADE ->

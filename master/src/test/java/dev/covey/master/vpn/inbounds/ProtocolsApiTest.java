@@ -105,6 +105,9 @@ final class ProtocolsApiTest {
                                 .path("field")
                                 .asString(""))
                         .isEqualTo(row[0]));
+        String tls = "'transport': 'xhttp', 'security': 'tls', 'serverNames': ['a.example.org'], ";
+        assertThat(create("bad", tls + "'fingerprint': 'randomized'").text()).contains("Use random.");
+        assertThat(create("bad", tls + "'alpn': ['http/1.1']").text()).contains("must include h2");
     }
 
     @Test
