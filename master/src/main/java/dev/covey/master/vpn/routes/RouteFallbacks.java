@@ -187,6 +187,16 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds, 
                                 .isPresent());
     }
 
+    /** Whether the operator has stated a port, and no advertised address has a port or a handshake of its own. */
+    private static boolean followsPort(AddFallbackRequest request, InboundSettings wanted) {
+        return request.port().isPresent()
+                && wanted.advertised().stream()
+                        .allMatch(address -> address.at().port() == wanted.port()
+                                && !address.tls()
+                                && (address.serverName().isEmpty()
+                                        || wanted.acceptedNames().contains(address.serverName())));
+    }
+
     private static ProtocolStack stack(AddFallbackRequest request, Resource<InboundSpec, InboundStatus> original) {
         ProtocolStack.Protocol protocol = request.protocol().orElse(ProtocolStack.Protocol.VLESS);
         ProtocolStack.Transport transport = request.transport()
@@ -226,11 +236,12 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds, 
             body.remove("port");
         }
         if (!wanted.advertise().isEmpty()
+                && !followsPort(request, wanted)
                 && (body.path("port").asInt(0) != original.spec().port()
                         || !wanted.sharesHandshake(original.spec().settings()))) {
             throw CommandPreconditions.conflict(
                     "advertised_elsewhere",
-                    "The addresses that inbound '%s' advertises would not lead to this way. Create its fallback with 'covey inbound create --fallback'."
+                    "The addresses that inbound '%s' advertises may not lead to the fallback. If they are only other names of the worker, give --port. Otherwise use 'covey inbound create --fallback'."
                             .formatted(original.name()));
         }
         return body;
