@@ -204,7 +204,9 @@ final class InboundImport {
             List<HostPlacement.Placed> hosts = placement.on(worker, inbound, places);
             hosts.forEach(host -> note(host, worker));
             ObjectNode body = translator.settings(address(worker), hosts, own);
-            String version = digest(body);
+            // A new host moves the later hosts of all inbounds, which must not undo edits of those in Covey.
+            String settings = digest(withoutPositions(body));
+            String version = settings + "-" + digest(body);
             body.putObject("labels")
                     .put(PANEL_LABEL, options.name())
                     .put(ID_LABEL, id)
@@ -223,6 +225,9 @@ final class InboundImport {
             } else if (label(old.get(), VERSION_LABEL).equals(version)) {
                 entry.outcome = ImportOutcome.UNCHANGED;
             } else {
+                if (label(old.get(), VERSION_LABEL).startsWith(settings + "-")) {
+                    retainPositions(body, old.get());
+                }
                 List<String> same = body.propertyNames().stream()
                         .filter(field -> body.path(field).equals(old.get().path(field)))
                         .toList();
@@ -230,6 +235,24 @@ final class InboundImport {
             }
         }
         return placed;
+    }
+
+    private static ObjectNode withoutPositions(ObjectNode body) {
+        return body.deepCopy().put("position", 0).set("advertise", ImportClient.array(addressesWithoutPositions(body)));
+    }
+
+    private static List<String> addressesWithoutPositions(JsonNode inbound) {
+        return inbound.path("advertise")
+                .valueStream()
+                .map(address -> address.asString("").replaceAll("[?&]position=[0-9]+", ""))
+                .toList();
+    }
+
+    private static void retainPositions(ObjectNode body, JsonNode old) {
+        body.retain("labels", "position", "advertise");
+        if (!addressesWithoutPositions(body).equals(addressesWithoutPositions(old))) {
+            body.remove("advertise");
+        }
     }
 
     private void note(HostPlacement.Placed placed, JsonNode worker) {

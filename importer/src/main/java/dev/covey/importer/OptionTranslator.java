@@ -81,6 +81,12 @@ final class OptionTranslator {
     private void setXhttp(String name, String value) {
         if (name.equals(XhttpSetting.PADDING)) {
             set(name, value, ConnectionOptions::withXhttpPadding);
+        } else if (name.startsWith("downloadSettings.")) {
+            var note = ImportNote.dropped(
+                    "The setting downloadSettings stays behind: new server lines download from the address to which they upload.");
+            if (!notes.contains(note)) {
+                notes.add(note);
+            }
         } else if (!name.matches("mode|path|host")) {
             set(
                     name,

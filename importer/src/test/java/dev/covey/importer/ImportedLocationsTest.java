@@ -86,6 +86,29 @@ final class ImportedLocationsTest {
     }
 
     @Test
+    void aHostOfAnotherInboundDoesNotUndoEditsInCovey() throws SQLException {
+        run("w1", "w2");
+        cluster.api.patch(ImportClient.path("inbounds", REALITY + " (w2)"), Map.of("fingerprint", "edge"));
+        PanelSample.change(
+                file,
+                "INSERT INTO hosts (id, remark, address, inbound_tag) VALUES (0, 'West', 'us.example.com', '" + REALITY
+                        + "')");
+        run();
+        assertThat(cluster.lines("anna"))
+                .extracting(line -> line.get("ps") + " " + line.get("fp"))
+                .containsExactly("West chrome", "USA, east chrome", "Germany ∞ edge");
+    }
+
+    @Test
+    void aFallbackOfNamedHostsTakesThePortThatTheOperatorStates() {
+        run("w1");
+        cluster.api.post(ImportClient.path("routes", REALITY) + ":add-fallback", Map.of("port", 7443));
+        assertThat(cluster.lines("anna"))
+                .extracting(line -> line.get("add") + ":" + line.get("port"))
+                .contains("us.example.com:7443", "de.example.com:7443");
+    }
+
+    @Test
     void aChangeThatBreaksCachedLinesIsPlannedAndNeedsAConfirmation() {
         run("w1");
         cluster.api.post(ImportClient.SELF + "/routes", Map.of("name", "new"));
