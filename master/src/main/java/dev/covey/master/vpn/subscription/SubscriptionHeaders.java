@@ -39,20 +39,23 @@ final class SubscriptionHeaders {
             MessageCatalog messages) {
         if (!profile.details().limitsDevices()
                 || !SubscriptionClient.of(request).isRefused(profile)) {
-            return file(profile, format, request);
+            return file(profile, format, request, messages);
         }
         boolean hasId = request.device().isPresent();
         var notice = hasId
                 ? SubscriptionNotices.deviceLimit(profile.details().deviceLimit(), messages)
                 : SubscriptionNotices.noDeviceId(messages);
-        return file(profile.withNotice(notice), format, request)
+        return file(profile.withNotice(notice), format, request, messages)
                 .with("X-Hwid-Active", "true")
                 .with("X-Hwid-Limit", "true")
                 .with(hasId ? "X-Hwid-Max-Devices-Reached" : "X-Hwid-Not-Supported", "true");
     }
 
     private static SubscriptionResponse file(
-            SubscriptionProfile profile, SubscriptionFormat format, SubscriptionRequest request) {
+            SubscriptionProfile profile,
+            SubscriptionFormat format,
+            SubscriptionRequest request,
+            MessageCatalog messages) {
         Map<String, String> headers = new LinkedHashMap<>();
         Optional<PanelDocument> document = request.importedUrl().flatMap(ImportedUrl::document);
         if (document.isPresent()) {
@@ -81,7 +84,7 @@ final class SubscriptionHeaders {
                 200,
                 headers,
                 format.write(
-                        profile.entries(), profile.split(), request.userAgent().orElse("")));
+                        profile.entries(), profile.split(), request.userAgent().orElse(""), messages));
     }
 
     private static void addBranding(Map<String, String> headers, ProfileBranding branding) {

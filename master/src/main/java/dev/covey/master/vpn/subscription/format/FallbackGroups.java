@@ -2,6 +2,7 @@ package dev.covey.master.vpn.subscription.format;
 
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
+import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.ProtocolStack;
 import java.util.ArrayList;
@@ -46,18 +47,19 @@ final class FallbackGroups {
     }
 
     /** Leaves out XHTTP, for which sing-box refuses a whole profile. */
-    static List<ProfileEntry> forSingBox(List<ProfileEntry> entries) {
-        return without(entries, to -> to.stack().transport() == ProtocolStack.Transport.XHTTP);
+    static List<ProfileEntry> forSingBox(List<ProfileEntry> entries, MessageCatalog messages) {
+        return without(entries, messages, to -> to.stack().transport() == ProtocolStack.Transport.XHTTP);
     }
 
-    static List<ProfileEntry> forMihomo(List<ProfileEntry> entries, MihomoApp app) {
-        return without(entries, to -> !app.supports(to));
+    static List<ProfileEntry> forMihomo(List<ProfileEntry> entries, MihomoApp app, MessageCatalog messages) {
+        return without(entries, messages, to -> !app.supports(to));
     }
 
-    private static List<ProfileEntry> without(List<ProfileEntry> entries, Predicate<InboundEndpoint> unusable) {
+    private static List<ProfileEntry> without(
+            List<ProfileEntry> entries, MessageCatalog messages, Predicate<InboundEndpoint> unusable) {
         List<ProfileEntry> rest = entries.stream()
                 .filter(entry -> !(entry instanceof Server server && unusable.test(server.target())))
                 .toList();
-        return rest.isEmpty() ? List.of(new ProfileEntry.Notice("These servers need another app, such as Happ")) : rest;
+        return rest.isEmpty() ? List.of(new ProfileEntry.Notice(messages.text("notice.otherApp"))) : rest;
     }
 }

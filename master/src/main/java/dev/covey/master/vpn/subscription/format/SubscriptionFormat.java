@@ -2,6 +2,7 @@ package dev.covey.master.vpn.subscription.format;
 
 import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
+import dev.covey.model.language.MessageCatalog;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -52,19 +53,19 @@ public enum SubscriptionFormat {
 
     /** Renders the response body. Requires at least one entry. */
     public byte[] write(List<ProfileEntry> entries, SplitRouting split) {
-        return write(entries, split, "");
+        return write(entries, split, "", MessageCatalog.ENGLISH);
     }
 
     /** Renders the response body for the app with this {@code User-Agent}. */
-    public byte[] write(List<ProfileEntry> entries, SplitRouting split, String userAgent) {
+    public byte[] write(List<ProfileEntry> entries, SplitRouting split, String userAgent, MessageCatalog messages) {
         var app = new MihomoApp(userAgent);
         return switch (this) {
             case BASE64 -> ShareLinks.base64(entries);
             case LINKS -> ShareLinks.plain(entries);
-            case SING_BOX -> SingBoxFormatter.proxy(FallbackGroups.forSingBox(entries), split);
-            case SING_BOX_TUN -> SingBoxFormatter.tunnel(FallbackGroups.forSingBox(entries), split);
+            case SING_BOX -> SingBoxFormatter.proxy(FallbackGroups.forSingBox(entries, messages), split);
+            case SING_BOX_TUN -> SingBoxFormatter.tunnel(FallbackGroups.forSingBox(entries, messages), split);
             case XRAY -> XrayFormatter.array(entries, split);
-            case MIHOMO -> MihomoFormatter.document(FallbackGroups.forMihomo(entries, app), split, app);
+            case MIHOMO -> MihomoFormatter.document(FallbackGroups.forMihomo(entries, app, messages), split, app);
         };
     }
 

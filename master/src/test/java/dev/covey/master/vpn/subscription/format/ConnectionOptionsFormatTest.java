@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
+import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.ProtocolStack;
@@ -72,7 +73,9 @@ final class ConnectionOptionsFormatTest {
                                         .build()
                                 : OPTIONS);
         List<ProfileEntry> entries = List.of(new ProfileEntry.Server("a", endpoint, SubscriptionFormatTest.USER));
-        return new String(format.write(entries, SplitRouting.NONE, userAgent), StandardCharsets.UTF_8)
+        return new String(
+                        format.write(entries, SplitRouting.NONE, userAgent, MessageCatalog.ENGLISH),
+                        StandardCharsets.UTF_8)
                 .replace("\"", "");
     }
 }
