@@ -31,6 +31,7 @@ import dev.covey.agent.vpn.VpnReconciler;
 import dev.covey.agent.vpn.meter.InboundLoads;
 import dev.covey.agent.vpn.meter.TrafficMeter;
 import dev.covey.agent.vpn.meter.UsageJournal;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.wiring.StepScheduler;
 import dev.covey.model.Epoch;
 import dev.covey.model.cluster.nodes.NodeRole;
@@ -112,7 +113,7 @@ public final class SimulatedAgent {
                 body.disk().shelf("instance-runs"), body.containers().boot());
         MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
                 new MasterSessionHandler.AgentInfo(
-                        "0.1.0",
+                        FeatureLevel.latest().minVersion().toString(),
                         body.ids().id(),
                         List::of,
                         () -> withLoads(host.metrics().toBuilder()
