@@ -82,6 +82,7 @@ final class TestSelectionTest {
                 .filteredOn(test -> test.startsWith("dev.covey.master."))
                 .containsExactlyInAnyOrder(
                         "dev.covey.master.wiring.ApplyCommandTest",
+                        "dev.covey.master.wiring.BrandingCommandTest",
                         "dev.covey.master.wiring.ClaimPairsTest",
                         "dev.covey.master.wiring.ClaimsTest",
                         "dev.covey.master.wiring.ComposeFileTest",

@@ -224,11 +224,9 @@ final class ProtocolFixture implements AutoCloseable {
     /** Admits a user to an inbound, and returns the entry of the user's profile, named INBOUND/USER. */
     ProfileEntry admit(String inbound, long user) throws DriverException {
         driver.addUsers(inbound, Map.of(user, credential(user)));
-        // Xray shares one QUIC connection, and so one login, among all outbounds that name the same server.
-        String host = inbound.startsWith("hysteria") && user % 2 == 1 ? "localhost" : HOST;
         return new ProfileEntry.Server(
                 inbound + "/" + user,
-                InboundEndpoint.offered(host, Objects.requireNonNull(specs.get(inbound)))
+                InboundEndpoint.offered(HOST, Objects.requireNonNull(specs.get(inbound)))
                         .getFirst(),
                 credential(user));
     }

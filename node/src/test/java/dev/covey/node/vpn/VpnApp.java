@@ -90,6 +90,10 @@ final class VpnApp implements AutoCloseable {
             String name = each.path("remarks").asString();
             ObjectNode outbound = ((ObjectNode) each.at("/outbounds/0")).put("tag", name);
             config.withArray("outbounds").add(outbound);
+            // Xray shares one QUIC connection, and so one login, among all outbounds that name the same server.
+            if (name.startsWith("hysteria") && ports.size() % 2 == 1) {
+                outbound.withObjectProperty("settings").put("address", "localhost");
+            }
             if (outbound.at("/streamSettings/sockopt") instanceof ObjectNode socket) {
                 socket.put("dialerProxy", name + "/dialer");
                 config.withArray("outbounds").add(((ObjectNode) each.at("/outbounds/1")).put("tag", name + "/dialer"));

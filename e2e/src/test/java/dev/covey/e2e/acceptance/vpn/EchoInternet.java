@@ -68,6 +68,12 @@ final class EchoInternet implements AutoCloseable {
             exchange.close();
         });
         lists.createContext("/generate_204", exchange -> exchange.sendResponseHeaders(204, -1));
+        lists.createContext("/address", exchange -> {
+            byte[] address = Json.utf8(exchange.getRemoteAddress().getAddress().getHostAddress());
+            exchange.sendResponseHeaders(200, address.length);
+            exchange.getResponseBody().write(address);
+            exchange.close();
+        });
         lists.start();
         var _ = threads.submit(this::accept);
         var _ = threads.submit(this::echoDatagrams);

@@ -35,7 +35,8 @@ final class ImportedUpgradeTest {
     private static void upgrade(TestMachines machines, UpgradeLab lab, JsonNode user) throws IOException {
         PanelMoveTest.Hosts hosts = PanelMoveTest.network(machines);
         LabHost server = hosts.server();
-        lab.install(server, lab.releasePrevious(""));
+        // The supervisor recognises the core of a real package by this file, and replaces that core.
+        lab.install(server, lab.releasePrevious("touch bin/covey-bundle"));
         lab.release(UpgradeLab.NEXT, "");
         lab.offerReleases(server);
         // On port 443, the imported URLs pass the Reality listener, which the upgrade replaces.

@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.model.json.Json;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
@@ -51,15 +58,19 @@ record SellerChapter(VpnServiceTest.Hosts hosts, String route) {
         }
     }
 
-    void exitGoesDown() {
+    void exitGoesDown() throws IOException {
         LabHost proxy = hosts.exits().host;
         String worker = hosts.cluster().workers().getFirst().address();
         // This name leads into a private network, which the proxy itself could reach.
         assertThat(exit(SubscribedApp.XRAY, "a.private.example.org")).isEqualTo(BLOCKED);
         covey("exit update " + route + " --no-all-traffic --split-list home");
         awaitExit("a.other.example.org", worker);
-        List.of("a.listed.example.org", "a.domestic.example.org", EchoInternet.DOMESTIC)
+        List.of("a.listed.example.org", "A.Listed.example.org.", "a.domestic.example.org", EchoInternet.DOMESTIC)
                 .forEach(listed -> awaitExit(listed, proxy.address()));
+        for (SubscribedApp app : APPS) {
+            assertThat(requestLate(app, "a.listed.example.org")).endsWith(proxy.address());
+            assertThat(requestLate(app, "a.other.example.org")).endsWith(worker);
+        }
 
         long begun = System.nanoTime();
         proxy.run("nft 'table ip down { chain in { type filter hook input priority 0; tcp dport 1080 reject; }; }'");
@@ -68,11 +79,31 @@ record SellerChapter(VpnServiceTest.Hosts hosts, String route) {
                         asked("exits/" + route).at("/status/state").asString().equals("Down"));
         System.out.printf("an exit was reported down after %d ms%n", millisSince(begun));
         assertThat(hosts.cluster().covey("events")).contains("is down, so its traffic is blocked");
+        await("the warning").until(() -> hosts.cluster().covey("status").contains("Exits are down"));
         assertThat(exit(SubscribedApp.XRAY, EchoInternet.DOMESTIC)).isEqualTo(BLOCKED);
         covey("exit update " + route + " --when-down direct");
         awaitExit(EchoInternet.DOMESTIC, worker);
         proxy.run("nft delete table ip down");
         awaitExit(EchoInternet.DOMESTIC, proxy.address());
+
+        covey("exit update " + route + " --when-down block");
+        hosts.cluster().workers().getFirst().run("kill -9 $(pgrep -f '[/]core/config.json')");
+        assertThat(await("a new core")
+                        .until(() -> exit(SubscribedApp.XRAY, EchoInternet.DOMESTIC), seen -> !seen.equals(BLOCKED)))
+                .as("the first connection through a new core")
+                .isEqualTo(proxy.address());
+    }
+
+    /** Connects to an address, and names the site only after Xray's own sniffer has given up. */
+    private static String requestLate(SubscribedApp app, String site) throws IOException {
+        var socks = new InetSocketAddress(InetAddress.getLoopbackAddress(), app.socksPort);
+        try (Socket socket = new Socket(new Proxy(Proxy.Type.SOCKS, socks))) {
+            socket.connect(new InetSocketAddress(EchoInternet.ABROAD, 80), EchoFlow.TIMEOUT_MILLIS);
+            socket.setSoTimeout(EchoFlow.TIMEOUT_MILLIS);
+            LockSupport.parkNanos(Duration.ofMillis(1500).toNanos());
+            socket.getOutputStream().write(Json.utf8("GET /address HTTP/1.0\r\nHost: " + site + "\r\n\r\n"));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     /** Asserts only that the limit is not exceeded, which no slow machine can fail. */
@@ -145,8 +176,10 @@ record SellerChapter(VpnServiceTest.Hosts hosts, String route) {
         List<EchoFlow.Tcp> flows = openAll();
         covey("node update four --traffic-quota 5MB");
         await("the quota")
+                .pollInterval(Duration.ofSeconds(3))
                 .until(() -> megabits(flows) > 0
                         && asked("users/" + route + "/link").path("links").isEmpty());
+        await("the warning").until(() -> hosts.cluster().covey("status").contains("traffic quota"));
         covey("node update four --traffic-quota 1TB");
         await("a higher quota")
                 .until(() -> !asked("users/" + route + "/link").path("links").isEmpty());

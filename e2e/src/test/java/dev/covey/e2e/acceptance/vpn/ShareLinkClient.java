@@ -90,7 +90,8 @@ final class ShareLinkClient implements AutoCloseable {
         return IntStream.range(FIRST_PORT, FIRST_PORT + lines.size())
                 .mapToObj(port -> host.start(
                         "download-" + port,
-                        "curl -sSv -o /dev/null --socks5 127.0.0.1:%d 11.77.0.21/endless".formatted(port)))
+                        "curl -sSv --ignore-content-length -o /dev/null --socks5 127.0.0.1:%d 11.77.0.21/endless/0"
+                                .formatted(port)))
                 .toList();
     }
 
