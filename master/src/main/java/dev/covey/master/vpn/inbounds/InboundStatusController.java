@@ -213,7 +213,12 @@ public final class InboundStatusController implements Controller {
             case SUSPECT ->
                 new InboundStatus(
                         State.ACTIVE,
-                        "Probes fail, but too few servers confirm it: check port %d.".formatted(spec.port()),
+                        "Probes fail, but too few servers confirm it: check port %d%s."
+                                .formatted(
+                                        spec.port(),
+                                        spec.settings().site().masquerade().isEmpty()
+                                                ? ""
+                                                : " and the masquerade site"),
                         seen,
                         Optional.of(Reason.SUSPECT));
             case UNREACHABLE ->
