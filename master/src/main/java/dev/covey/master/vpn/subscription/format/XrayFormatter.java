@@ -8,6 +8,7 @@ import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.HelloFragments;
+import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.wire.XrayOutbound;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,12 +111,27 @@ final class XrayFormatter {
             case Server server -> {
                 outbound.setAll(XrayOutbound.of(server.target(), server.account()));
                 server.target().options().fragmentation().ifPresent(pieces -> {
+                    if (server.target().stack().overTcp(ProtocolStack.Protocol.VLESS)) {
+                        mask(outbound, pieces);
+                        return;
+                    }
                     outbound.withObject("/streamSettings/sockopt").put("dialerProxy", "fragment-" + index);
                     fragmenter(outbounds.addObject().put("tag", "fragment-" + index), pieces);
                 });
             }
             case Notice _ -> outbound.put("protocol", "blackhole");
         }
+    }
+
+    /** With the flow Vision, a second outbound corrupts downloads on Linux and Android, where Xray uses splice(2). */
+    private static void mask(ObjectNode outbound, HelloFragments pieces) {
+        outbound.withArray("/streamSettings/finalmask/tcp")
+                .addObject()
+                .put("type", "fragment")
+                .putObject("settings")
+                .put("packets", pieces.packets())
+                .put("length", pieces.bytes().toString())
+                .put("delay", pieces.delayMillis().toString());
     }
 
     /** Unlike the newer setting finalmask, a second outbound works in all versions of Xray that apps have. */

@@ -10,6 +10,7 @@ import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.ProtocolStack;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +29,7 @@ final class ConnectionOptionsFormatTest {
             LINKS    | GRPC  | fp=safari alpn=h2& fragment=50-90%2C5%2Ctlshello
             LINKS    | XHTTP | mode=packet-up xPaddingBytes%22%3A%2220-30 maxConcurrency%22%3A%224
             XRAY     | GRPC  | fingerprint:safari alpn:[h2] concurrency:4 length:50-90 dialerProxy:fragment-0
+            XRAY     | TCP   | finalmask:{tcp:[{type:fragment,settings:{packets:tlshello,length:50-90,delay:5}}]}
             XRAY     | XHTTP | mode:packet-up xPaddingBytes:20-30 xmux:{maxConcurrency:4} noGRPCHeader:true
             SING_BOX | GRPC  | fingerprint:safari alpn:[h2] record_fragment:true
             MIHOMO   | GRPC  | client-fingerprint:safari alpn:[h2]
@@ -61,9 +63,11 @@ final class ConnectionOptionsFormatTest {
 
     private static String profile(SubscriptionFormat format, ProtocolStack.Transport transport, String userAgent) {
         boolean xhttp = transport == ProtocolStack.Transport.XHTTP;
+        String path = Map.of(ProtocolStack.Transport.XHTTP, "/x", ProtocolStack.Transport.GRPC, "x")
+                .getOrDefault(transport, "");
         var endpoint = new InboundEndpoint("vpn.example", 443, "vpn.example", "", "")
                 .withStack(new ProtocolStack(
-                        ProtocolStack.Protocol.VLESS, transport, ProtocolStack.Security.TLS, xhttp ? "/x" : "x", ""))
+                        ProtocolStack.Protocol.VLESS, transport, ProtocolStack.Security.TLS, path, ""))
                 .withOptions(
                         xhttp
                                 ? OPTIONS.with()
