@@ -119,6 +119,7 @@ def simple_kinds():
     for word, fields in {
         "route": {},
         "split_list": {"domains": ["example.org"]},
+        "exit": {"proxy": "socks5://127.0.0.1:9", "allTraffic": True},
         "plan": {"reset": "monthly"},
         "user": {"expiresAt": "2099-01-01T00:00:00Z"},
         "flavor": {"memoryBytes": 64 * MEBIBYTE},
