@@ -100,8 +100,9 @@ final class DefaultVpnSetup {
 
     private void createWithChosenSite(Api.CreateInboundRequest body) {
         tryToCreate(body).ifPresent(refusal -> {
-            remarks.add("The masquerade site failed its check: %s The inbound is made, but"
-                            .formatted(refusal.getMessage())
+            // The API ends with advice about an option that this command does not have.
+            String cause = String.valueOf(refusal.getMessage()).replaceFirst(" Choose another site.*", "");
+            remarks.add("The masquerade site failed its check: %s The inbound is made, but".formatted(cause)
                     + " nobody can connect until the site works: the cluster will be"
                     + " Degraded. Choose another with 'covey inbound update inbound-1" + " --masquerade HOST'.");
             client.post(API + "/inbounds?force=true", body);
