@@ -39,7 +39,7 @@ void main(String[] arguments) throws IOException {
                 packages.stream().filter(each -> each.startsWith(root.resolve("master"))).count());
     }
     int lines = 0;
-    for (Path file : find(root, "master/src/.*/schemas.json|console/src/api/(types/|agree).*")) {
+    for (Path file : find(root, "master/src/.*/schemas.json|console/src/platform/api/(types/|agree).*")) {
         lines += Files.readAllLines(file).size();
     }
     System.out.println("hand-kept lines of API schemas and console types: " + lines);
@@ -57,7 +57,7 @@ void main(String[] arguments) throws IOException {
                 .count();
         System.out.printf("field %s: declared in %d Java files%n", field, files);
     }
-    List<Path> written = find(root, "([a-z0-9]+/src/main/java/.*\\.java|console/src/(?!api/schema|test/).*(?<!test)\\.tsx?)");
+    List<Path> written = find(root, "([a-z0-9]+/src/main/java/.*\\.java|console/src/(?!platform/api/schema|test/).*(?<!test)\\.tsx?)");
     for (String field : List.of("drainSeconds", "tlsPort", "healthIntervalSeconds", "scaleOutThreshold")) {
         long files = written.stream().filter(file -> read(file).contains(field)).count();
         System.out.printf("field %s of an elastic cluster: named in %d hand-written files%n", field, files);

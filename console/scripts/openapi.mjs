@@ -1,16 +1,18 @@
-// Writes src/api/schema.ts out of the API's own document: node scripts/openapi.mjs [--check]
+// Writes src/platform/api/schema.ts out of the API's own document: node scripts/openapi.mjs [--check]
 // openapi-typescript would do this, but it needs the compiler API that TypeScript 7 dropped.
 import { readFileSync, writeFileSync } from "node:fs";
 
 const source = new URL("../../docs/openapi.json", import.meta.url);
-const target = new URL("../src/api/schema.ts", import.meta.url);
+const target = new URL("../src/platform/api/schema.ts", import.meta.url);
 const document = JSON.parse(readFileSync(source, "utf8"));
 const schemas = Object.keys(document.components.schemas).map(declare);
 const written = header() + [...schemas, declarePaths(), describeRequests()].join("\n");
 
 if (process.argv.includes("--check")) {
   if (readFileSync(target, "utf8") !== written) {
-    console.error("src/api/schema.ts does not match docs/openapi.json. Run npm run openapi.");
+    console.error(
+      "src/platform/api/schema.ts does not match docs/openapi.json. Run npm run openapi.",
+    );
     process.exit(1);
   }
 } else {
@@ -29,7 +31,7 @@ function declare(name) {
     : `export type ${name} = ${type};\n`;
 }
 
-// Paths below the cluster's own are written relative to it: see apiPath in src/api/paths.ts.
+// Paths below the cluster's own are written relative to it: see apiPath in src/platform/api/paths.ts.
 function declarePaths() {
   const paths = Object.entries(document.paths).map(([path, methods]) => {
     const lines = Object.entries(methods).map(
@@ -40,7 +42,7 @@ function declarePaths() {
   return `export interface Paths {\n${paths.join("")}}\n`;
 }
 
-// What forms need to know about each request's fields at run time: see src/forms/request.ts.
+// What forms need to know about each request's fields at run time: see src/platform/forms/request.ts.
 function describeRequests() {
   const bodies = Object.values(document.paths)
     .flatMap((methods) => Object.values(methods))
@@ -104,7 +106,7 @@ function operation({ parameters = [], requestBody, responses }) {
   const answers = Object.entries(responses)
     .filter(([status]) => status.startsWith("2"))
     .flatMap(([, response]) => contentOf(response).split(" | "))
-    // Only a dry run returns a plan, and planRemoval in src/api/client.ts sends those.
+    // Only a dry run returns a plan, and planRemoval in src/platform/api/client.ts sends those.
     .filter((type) => type !== "Plan");
   return [
     ...(query.length === 0 ? [] : [`query: ${members(query, "      ")}`]),

@@ -8,7 +8,7 @@ const dist = new URL("../dist/", import.meta.url);
 const manifest = JSON.parse(readFileSync(new URL(".vite/manifest.json", dist), "utf8"));
 
 const first = weigh("first page (log-in, then the fleet)", ["index.html"]);
-const map = weigh("the map besides", ["src/pages/map/MapPage.tsx"], first.files);
+const map = weigh("the map besides", ["src/app/map/MapPage.tsx"], first.files);
 console.log(
   `first page ${kilo(first.total).trim()} kB of ${BUDGET_KILOBYTES} kB, ` +
     `with the map ${kilo(first.total + map.total).trim()} kB (gzip)`,

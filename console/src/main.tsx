@@ -1,7 +1,7 @@
 import "@fontsource-variable/inter/index.css";
 import "@fontsource-variable/jetbrains-mono/index.css";
-import "./ui/theme/tokens.css";
-import "./ui/theme/base.css";
+import "./platform/ui/theme/tokens.css";
+import "./platform/ui/theme/base.css";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { App } from "./app/App";

@@ -1,12 +1,12 @@
 import { ChevronsUpDown, LogOut, Monitor, Moon, Sun } from "lucide-react";
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { apiPath } from "~/api/paths";
-import { useAction } from "~/forms/useAction";
-import { Menu, MenuGroup, MenuItem, MenuLine } from "~/ui/Menu";
-import { sentence } from "~/util/words";
+import { call } from "~/platform/api/client";
+import { apiPath } from "~/platform/api/paths";
+import { useAction } from "~/platform/forms/useAction";
+import { Menu, MenuGroup, MenuItem, MenuLine } from "~/platform/ui/Menu";
+import { sentence } from "~/platform/util/words";
 import styles from "./AccountMenu.module.css";
-import { useSession } from "./session";
+import { useSession } from "~/platform/session/session";
 import { type Theme, useTheme } from "./theme";
 
 const THEMES: readonly { theme: Theme; label: string; icon: typeof Sun }[] = [

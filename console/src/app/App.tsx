@@ -2,9 +2,9 @@ import { CSPProvider } from "@base-ui/react/csp-provider";
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { useState } from "react";
 import { BrowserRouter, useLocation } from "react-router";
-import { linked, pagesOf } from "~/api/paths";
-import { OIDC_PAGE, OidcReturn } from "~/pages/login/OidcLogin";
-import { ToastList } from "~/ui/ToastList";
+import { linked, pagesOf } from "~/platform/api/paths";
+import { OIDC_PAGE, OidcReturn } from "~/cluster/login/OidcLogin";
+import { ToastList } from "~/platform/ui/ToastList";
 import { FailedPage } from "./FailedPage";
 import { Gate } from "./Gate";
 

@@ -1,16 +1,16 @@
 import { useEffect, useState } from "react";
-import { moveTo } from "~/api/moved";
-import { linked } from "~/api/paths";
-import type { ApiProblem } from "~/api/problem";
-import { useItems, useLive } from "~/live/hooks";
-import { useLiveness } from "~/live/useLiveness";
-import { useMasters } from "~/live/useMasters";
-import { CLUSTER_DELETE } from "~/pages/operations/words";
-import { Button } from "~/ui/Button";
-import { Notice } from "~/ui/Notice";
-import { clock, span } from "~/util/time";
-import { useNow } from "~/util/useNow";
-import { bannerOf, otherMasters, successorOf } from "./banner";
+import { moveTo } from "~/platform/api/moved";
+import { linked } from "~/platform/api/paths";
+import type { ApiProblem } from "~/platform/api/problem";
+import { useItems, useLive } from "~/platform/live/hooks";
+import { useLiveness } from "~/platform/live/useLiveness";
+import { useMasters } from "~/platform/live/useMasters";
+import { CLUSTER_DELETE } from "~/platform/operations/words";
+import { Button } from "~/platform/ui/Button";
+import { Notice } from "~/platform/ui/Notice";
+import { clock, span } from "~/platform/util/time";
+import { useNow } from "~/platform/util/useNow";
+import { bannerOf, otherMasters, successorOf } from "~/platform/session/banner";
 import styles from "./ConnectionBanner.module.css";
 import { FleetLink } from "./FleetLink";
 

@@ -1,5 +1,5 @@
-import { DIALOGS } from "~/products";
-import type { DialogKind, OpenDialog } from "./useDialog";
+import { DIALOGS } from "./products";
+import type { DialogKind, OpenDialog } from "~/platform/navigation/useDialog";
 
 /** Renders the dialog that the URL names. */
 export function Dialogs({ open, onClose }: { open: OpenDialog; onClose(): void }) {

@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { MemoryRouter } from "react-router";
 import { expect, it } from "vitest";
-import { Advice } from "./Advice";
-import { guideUrl } from "./documents";
+import { Advice } from "~/platform/navigation/Advice";
+import { guideUrl } from "~/platform/navigation/documents";
 
 function links(text: string, documentation?: string): string[] {
   const html = renderToStaticMarkup(

@@ -1,7 +1,7 @@
 import { BookOpen } from "lucide-react";
 import { useEffect } from "react";
 import { useLocation } from "react-router";
-import { guideUrl } from "./documents";
+import { guideUrl } from "~/platform/navigation/documents";
 import styles from "./Sidebar.module.css";
 
 /** The sidebar's link to the guide for the current page. */

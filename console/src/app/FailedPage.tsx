@@ -1,6 +1,6 @@
 import { Component, type ReactNode } from "react";
-import { Button } from "~/ui/Button";
-import { Empty } from "~/ui/Empty";
+import { Button } from "~/platform/ui/Button";
+import { Empty } from "~/platform/ui/Empty";
 
 /**
  * Offers a reload when its content throws, where React would leave the window blank. The usual

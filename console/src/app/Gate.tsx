@@ -1,18 +1,18 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { Suspense, lazy, useCallback, useMemo } from "react";
-import { call, setCsrf } from "~/api/client";
-import { apiPath } from "~/api/paths";
-import { ApiProblem } from "~/api/problem";
-import type { Session } from "~/api/types/work";
-import { LiveProvider } from "~/live/LiveProvider";
-import { LogIn } from "~/pages/login/LogIn";
-import { NoAnswer } from "~/pages/login/NoAnswer";
-import { SessionContext } from "./session";
+import { call, setCsrf } from "~/platform/api/client";
+import { apiPath } from "~/platform/api/paths";
+import { ApiProblem } from "~/platform/api/problem";
+import type { Session } from "~/platform/api/types/work";
+import { LiveProvider } from "~/platform/live/LiveProvider";
+import { LogIn } from "~/cluster/login/LogIn";
+import { NoAnswer } from "~/cluster/login/NoAnswer";
+import { SessionContext } from "~/platform/session/session";
 import { Shell } from "./Shell";
 
 // These two are rare, and they need the form library.
-const ChangePassword = lazy(() => import("~/pages/login/ChangePassword"));
-const SetUpTotp = lazy(() => import("~/pages/login/SetUpTotp"));
+const ChangePassword = lazy(() => import("~/cluster/login/ChangePassword"));
+const SetUpTotp = lazy(() => import("~/cluster/login/SetUpTotp"));
 
 const KEY = ["session"];
 

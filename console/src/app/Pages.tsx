@@ -1,14 +1,14 @@
 import { Fragment, lazy } from "react";
 import { Navigate, Route, Routes } from "react-router";
-import { SELF, linked } from "~/api/paths";
-import { FleetPage } from "~/pages/fleet/FleetPage";
-import { SECTIONS } from "~/products";
-import { Empty } from "~/ui/Empty";
+import { SELF, linked } from "~/platform/api/paths";
+import { FleetPage } from "./fleet/FleetPage";
+import { SECTIONS } from "./products";
+import { Empty } from "~/platform/ui/Empty";
 import { ToDocumentation } from "./Documentation";
 import { FleetLink } from "./FleetLink";
-import { useSession } from "./session";
+import { useSession } from "~/platform/session/session";
 
-const SettingsPage = lazy(() => import("~/pages/settings/SettingsPage"));
+const SettingsPage = lazy(() => import("./settings/SettingsPage"));
 
 /** The routes. Most pages are lazy-loaded, and declared by their product. */
 export function Pages() {
@@ -17,7 +17,7 @@ export function Pages() {
   return (
     <Routes>
       {sections.map(({ to, List, Item }) => (
-        <Fragment key={to}>
+        <Fragment key={List ? to : `${to}/:id`}>
           {List ? <Route path={to} element={<List />} /> : null}
           {Item ? <Route path={`${to}/:id`} element={<Item />} /> : null}
         </Fragment>

@@ -1,17 +1,17 @@
 import { Menu as MenuIcon } from "lucide-react";
 import { Suspense, useEffect, useRef, useState } from "react";
 import { useLocation } from "react-router";
-import { DataLossPrompt } from "~/forms/DataLoss";
-import { Dialog } from "~/ui/Dialog";
-import { IconButton } from "~/ui/IconButton";
-import { Skeleton } from "~/ui/Skeleton";
+import { DataLossPrompt } from "~/platform/forms/DataLoss";
+import { Dialog } from "~/platform/ui/Dialog";
+import { IconButton } from "~/platform/ui/IconButton";
+import { Skeleton } from "~/platform/ui/Skeleton";
 import { ConnectionBanner } from "./ConnectionBanner";
 import { Dialogs } from "./Dialogs";
 import { Pages } from "./Pages";
 import styles from "./Shell.module.css";
 import { Sidebar } from "./Sidebar";
 import { TopBar } from "./TopBar";
-import { useDialog } from "./useDialog";
+import { useDialog } from "~/platform/navigation/useDialog";
 
 /** The layout of every page: sidebar, top bar, connection banner and content. */
 export function Shell() {

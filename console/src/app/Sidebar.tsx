@@ -1,18 +1,18 @@
 import { ChevronRight } from "lucide-react";
 import type { ReactNode } from "react";
 import { NavLink, useLocation } from "react-router";
-import { linked } from "~/api/paths";
-import { useItems, useStale } from "~/live/hooks";
-import { Logo } from "~/ui/Logo";
-import { Dot } from "~/ui/State";
-import { toneOf } from "~/ui/tone";
-import { cx } from "~/util/cx";
-import { useStored } from "~/util/useStored";
+import { linked } from "~/platform/api/paths";
+import { useItems, useStale } from "~/platform/live/hooks";
+import { Logo } from "~/platform/ui/Logo";
+import { Dot } from "~/platform/ui/State";
+import { toneOf } from "~/platform/ui/tone";
+import { cx } from "~/platform/util/cx";
+import { useStored } from "~/platform/util/useStored";
 import { AccountMenu } from "./AccountMenu";
 import { DocumentationEntry } from "./Documentation";
 import { FleetLink } from "./FleetLink";
 import { COMPUTE, FLEET, type NavEntry, OVERVIEW, SALES, SETTINGS, SYSTEM, VPN } from "./nav";
-import { useSession } from "./session";
+import { useSession } from "~/platform/session/session";
 import styles from "./Sidebar.module.css";
 
 export function Sidebar(props: { onNavigate?: () => void }) {

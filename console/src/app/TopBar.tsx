@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 import { Link, useLocation } from "react-router";
-import { useItems, useLive, useStale } from "~/live/hooks";
-import { NotificationsButton } from "~/pages/notifications/NotificationsButton";
-import { Dot, State } from "~/ui/State";
+import { useItems, useLive, useStale } from "~/platform/live/hooks";
+import { NotificationsButton } from "./NotificationsButton";
+import { Dot, State } from "~/platform/ui/State";
 import { FleetLink } from "./FleetLink";
 import { CLUSTER, SETTINGS } from "./nav";
 import { Search } from "./search/Search";
-import { useSession } from "./session";
+import { useSession } from "~/platform/session/session";
 import styles from "./TopBar.module.css";
 
 export function TopBar(props: { menu: ReactNode }) {

@@ -1,7 +1,7 @@
 import { LayoutGrid, Settings } from "lucide-react";
-import { linked } from "~/api/paths";
-import { GROUPS, SECTIONS } from "~/products";
-import type { Section } from "~/products/product";
+import { linked } from "~/platform/api/paths";
+import { GROUPS, SECTIONS } from "./products";
+import type { Section } from "~/platform/navigation/product";
 
 export type NavEntry = { to: string } & NonNullable<Section["nav"]>;
 

@@ -1,5 +1,11 @@
-import type { Cluster, JoinRequest, JoinString, Node, NodeMetrics } from "~/api/types/cluster";
-import type { Inbound, Route } from "~/api/types/vpn";
+import type {
+  Cluster,
+  JoinRequest,
+  JoinString,
+  Node,
+  NodeMetrics,
+} from "~/platform/api/types/cluster";
+import type { Inbound, Route } from "~/platform/api/types/vpn";
 
 const META = { generation: 1, createdAt: "2026-01-01T00:00:00Z", revision: 1, labels: {} };
 

@@ -1,12 +1,12 @@
 import { keepPreviousData, useQueries, useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
-import { call } from "~/api/client";
-import { SELF, apiPath, linked, pagesOf } from "~/api/paths";
-import { useItems } from "~/live/hooks";
-import { SECTIONS } from "~/products";
-import { useSettled } from "~/util/useSettled";
+import { call } from "~/platform/api/client";
+import { SELF, apiPath, linked, pagesOf } from "~/platform/api/paths";
+import { useItems } from "~/platform/live/hooks";
+import { SECTIONS } from "~/app/products";
+import { useSettled } from "~/platform/util/useSettled";
 import { CLUSTER, FLEET, SALES, SETTINGS, SETTINGS_TABS } from "../nav";
-import { useSession } from "../session";
+import { useSession } from "~/platform/session/session";
 import { type Hit, MOST_OF_A_KIND, bestOf } from "./hits";
 
 const SETTLED_MILLIS = 150;

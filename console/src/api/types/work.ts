@@ -1,7 +1,0 @@
-import type * as api from "../schema";
-
-export type { Operation, Backups, Certificate, Event, Session, Admin, Token } from "../schema";
-
-export type OperationState = api.Operation["status"]["state"];
-export type Stage = api.Operation["status"]["stages"][number];
-export type Severity = api.Event["severity"];

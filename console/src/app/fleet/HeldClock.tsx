@@ -1,0 +1,37 @@
+import { useQuery } from "@tanstack/react-query";
+import { lazy, Suspense, useState } from "react";
+import { call } from "~/platform/api/client";
+import { apiPath } from "~/platform/api/paths";
+import { useWriteReason } from "~/platform/session/useWriteReason";
+import { Button } from "~/platform/ui/Button";
+import styles from "./ClusterCard.module.css";
+
+const SetClusterTime = lazy(() => import("~/cluster/settings/SetClusterTime"));
+
+/** Offers to set cluster time while it does not follow the active master's clock. */
+export function HeldClock(props: { warnings: readonly string[] }) {
+  const [open, setOpen] = useState(false);
+  const reason = useWriteReason();
+  // A held clock always raises a warning, so a change of the warnings triggers a refetch.
+  const { data: time, refetch } = useQuery({
+    queryKey: ["time", props.warnings],
+    queryFn: ({ signal }) => call(apiPath("time"), { signal }),
+    enabled: props.warnings.length > 0,
+    gcTime: 0,
+  });
+  if (!time?.held) {
+    return null;
+  }
+  return (
+    <div className={styles["notice"]}>
+      <Button reason={reason} onClick={() => void refetch().then(() => setOpen(true))}>
+        Set cluster time
+      </Button>
+      {open ? (
+        <Suspense>
+          <SetClusterTime time={time} onClose={() => setOpen(false)} />
+        </Suspense>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+import {
+  Camera,
+  EllipsisVertical,
+  Globe,
+  KeyRound,
+  RefreshCw,
+  Scaling,
+  Split,
+  Terminal,
+  Trash2,
+} from "lucide-react";
+import { useDialog } from "~/platform/navigation/useDialog";
+import { useWriteReason } from "~/platform/session/useWriteReason";
+import { IconButton } from "~/platform/ui/IconButton";
+import { Menu, MenuItem } from "~/platform/ui/Menu";
+import { type ElasticCluster, whyNoDomains } from "./elastic";
+
+export function ElasticMenu(props: { cluster: ElasticCluster }) {
+  const { id, name, elastic } = props.cluster;
+  const { show } = useDialog();
+  const reason = useWriteReason("guests");
+  const abroad = elastic.cloud === "" ? undefined : "Configure this on the cloud's load balancer.";
+  const hidden = whyNoDomains(elastic);
+  return (
+    <Menu
+      trigger={<IconButton name={`Actions for ${name}`} icon={<EllipsisVertical size={15} />} />}
+    >
+      <MenuItem
+        icon={<Scaling size={14} />}
+        reason={reason}
+        onSelect={() => show("size-elastic", id)}
+      >
+        Scaling…
+      </MenuItem>
+      <MenuItem
+        icon={<Terminal size={14} />}
+        reason={
+          reason ??
+          (elastic.cloud === "" && elastic.vpnRoute === ""
+            ? undefined
+            : "Only an application on your workers has these settings.")
+        }
+        onSelect={() => show("workload-elastic", id)}
+      >
+        Command and volumes…
+      </MenuItem>
+      <MenuItem
+        icon={<Globe size={14} />}
+        reason={reason ?? hidden}
+        onSelect={() => show("domains-elastic", id)}
+      >
+        Add a domain…
+      </MenuItem>
+      <MenuItem
+        icon={<Split size={14} />}
+        reason={
+          reason ??
+          abroad ??
+          (hidden === undefined ? undefined : "VPN clusters have no load balancer.")
+        }
+        onSelect={() => show("balancer-elastic", id)}
+      >
+        Load balancer…
+      </MenuItem>
+      <MenuItem
+        icon={<KeyRound size={14} />}
+        reason={reason}
+        onSelect={() => show("access-elastic", id)}
+      >
+        Network and keys…
+      </MenuItem>
+      <MenuItem
+        icon={<RefreshCw size={14} />}
+        reason={reason}
+        onSelect={() => show("rollout-cluster", id)}
+      >
+        New image…
+      </MenuItem>
+      <MenuItem
+        icon={<Camera size={14} />}
+        reason={reason}
+        onSelect={() => show("snapshot-elastic", id)}
+      >
+        Update from a snapshot…
+      </MenuItem>
+      <MenuItem
+        danger
+        icon={<Trash2 size={14} />}
+        reason={reason}
+        onSelect={() => show("delete-elastic", id)}
+      >
+        Delete…
+      </MenuItem>
+    </Menu>
+  );
+}

@@ -1,0 +1,143 @@
+import { RefreshCw, Scaling } from "lucide-react";
+import { useState } from "react";
+import { Navigate, useParams } from "react-router";
+import { Advice } from "~/platform/navigation/Advice";
+import { useDialog } from "~/platform/navigation/useDialog";
+import { useWriteReason } from "~/platform/session/useWriteReason";
+import { Missing } from "~/platform/kinds/KindPage";
+import { useItems } from "~/platform/live/hooks";
+import { Button } from "~/platform/ui/Button";
+import { Notice } from "~/platform/ui/Notice";
+import { Page } from "~/platform/ui/Page";
+import { Segments } from "~/platform/ui/Segments";
+import { State } from "~/platform/ui/State";
+import { useParam } from "~/platform/util/useParam";
+import { ClusterLog } from "./ClusterLog";
+import { DomainList } from "~/elastic/domains/DomainList";
+import { type ElasticCluster, hasOutdated, isElastic, placeOf, whyNoDomains } from "./elastic";
+import { ELASTIC_PAGE } from "~/platform/api/paths";
+import styles from "./Elastic.module.css";
+import { ElasticAccess } from "./ElasticAccess";
+import { ElasticCharts } from "./ElasticCharts";
+import { ElasticInstances } from "./ElasticInstances";
+import { ElasticMenu } from "./ElasticMenu";
+import { RolloutList, RolloutProgress } from "./Rollouts";
+import { RunList } from "./Runs";
+import { ScalingDecisions } from "./ScalingDecisions";
+import { VersionList } from "./Versions";
+
+const TABS = [
+  { value: "", label: "Overview", Content: Overview },
+  { value: "domains", label: "Domains", Content: Domains },
+  { value: "logs", label: "Logs", Content: ClusterLog },
+  { value: "runs", label: "Runs", Content: RunList },
+  { value: "versions", label: "Versions", Content: VersionList },
+  { value: "rollouts", label: "Roll-outs", Content: RolloutList },
+] as const;
+
+/** One elastic cluster. Once it is deleted, the page leads back to the list. */
+export default function ElasticPage() {
+  const { id } = useParams();
+  const { items, synced } = useItems("clusters");
+  const cluster = items.filter(isElastic).find((each) => each.id === id || each.name === id);
+  const [found, setFound] = useState<string>();
+  if (cluster !== undefined && found !== id) {
+    setFound(id);
+  }
+  if (cluster !== undefined) {
+    return <Details key={cluster.id} cluster={cluster} />;
+  }
+  return synced && found === id ? (
+    <Navigate to={ELASTIC_PAGE} replace />
+  ) : (
+    <Missing what="Cluster" list={ELASTIC_PAGE} synced={synced} />
+  );
+}
+
+function Details({ cluster }: { cluster: ElasticCluster }) {
+  const { id, name, status, elastic } = cluster;
+  const { show } = useDialog();
+  const reason = useWriteReason("guests");
+  const [chosen, choose] = useParam("tab");
+  // A job's overview has its runs and their logs.
+  const tabs = TABS.filter(
+    ({ value }) => !elastic.job || !["domains", "logs", "runs"].includes(value),
+  );
+  const tab = tabs.find(({ value }) => value === chosen) ?? TABS[0];
+  return (
+    <Page
+      title={name}
+      text={
+        <span className={styles["summary"]}>
+          <State state={status.state} pill />
+          {elastic.job ? "Job" : `${elastic.healthy} healthy, ${elastic.size} desired`} ·{" "}
+          {placeOf(elastic)}
+        </span>
+      }
+      actions={
+        <>
+          <Button
+            icon={<Scaling size={15} />}
+            reason={
+              elastic.job || elastic.stateful ? "Jobs and stateful clusters do not scale." : reason
+            }
+            onClick={() => show("size-elastic", id)}
+          >
+            Scale
+          </Button>
+          <Button
+            icon={<RefreshCw size={15} />}
+            reason={reason}
+            onClick={() => show("rollout-cluster", id)}
+          >
+            Update
+          </Button>
+          <ElasticMenu cluster={cluster} />
+        </>
+      }
+    >
+      {status.why && !(status.state === "Active" && hasOutdated(elastic)) ? (
+        <Notice tone={status.state === "Degraded" ? "warn" : "info"}>
+          <Advice text={status.why} />
+        </Notice>
+      ) : null}
+      {(status.warnings ?? []).map((warning) => (
+        <Notice key={warning} tone="warn">
+          <Advice text={warning} />
+        </Notice>
+      ))}
+      <RolloutProgress cluster={cluster} />
+      <div>
+        <Segments label="Section" value={tab.value} choices={tabs} onChange={choose} />
+      </div>
+      <tab.Content cluster={cluster} />
+    </Page>
+  );
+}
+
+function Domains({ cluster }: { cluster: ElasticCluster }) {
+  const refusal = whyNoDomains(cluster.elastic);
+  return <DomainList owner={cluster} dialog="domains-elastic" refusal={refusal} />;
+}
+
+function Overview({ cluster }: { cluster: ElasticCluster }) {
+  if (cluster.elastic.job) {
+    return (
+      <>
+        <RunList cluster={cluster} />
+        <ElasticAccess cluster={cluster} />
+      </>
+    );
+  }
+  return (
+    <>
+      <ElasticCharts cluster={cluster} />
+      <h2 className={styles["heading"]}>Instances</h2>
+      <ElasticInstances name={cluster.name} elastic={cluster.elastic} />
+      <div className={styles["cards"]}>
+        <ElasticAccess cluster={cluster} />
+        <ScalingDecisions elastic={cluster.elastic} />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,33 @@
+import { Boxes } from "lucide-react";
+import { SELF, linked } from "~/platform/api/paths";
+import { type Section, about, dialog, page } from "~/platform/navigation/product";
+
+const CLUSTERS: Section = {
+  to: "/elastic",
+  nav: { label: "Elastic clusters", icon: Boxes },
+  List: page(() => import("./clusters/ElasticListPage")),
+  Item: page(() => import("./clusters/ElasticPage")),
+};
+
+/** The pages of elastic clusters. */
+export const sections: Section[] = [
+  // A linked cluster's elastic clusters are managed in its own console.
+  ...(linked === undefined ? [CLUSTERS] : []),
+  { to: `${SELF}/instances`, Item: page(() => import("./domains/InstanceWithDomains")) },
+  { to: `${SELF}/domains`, Item: page(() => import("./domains/DomainList"), "Item") },
+  { to: "/settings/clouds", Item: page(() => import("./clouds/Clouds"), "Item") },
+];
+
+/** The dialogs that a URL can name. */
+export const dialogs = {
+  "new-elastic": dialog(() => import("./clusters/NewElastic")),
+  "size-elastic": about("clusters", () => import("./clusters/SizeElastic")),
+  "workload-elastic": about("clusters", () => import("./clusters/WorkloadElastic")),
+  "access-elastic": about("clusters", () => import("./clusters/AccessElastic")),
+  "balancer-elastic": about("clusters", () => import("./clusters/BalancerSettings")),
+  "rollout-cluster": about("clusters", () => import("./clusters/RolloutCluster")),
+  "snapshot-elastic": about("clusters", () => import("./clusters/SnapshotRollout")),
+  "delete-elastic": about("clusters", () => import("./clusters/DeleteElastic")),
+  "domains-elastic": about("clusters", () => import("./domains/AddDomain")),
+  "domains-instance": about("instances", () => import("./domains/AddDomain")),
+};

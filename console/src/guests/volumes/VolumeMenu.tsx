@@ -1,0 +1,108 @@
+import {
+  Camera,
+  Copy,
+  EllipsisVertical,
+  Link2,
+  type LucideIcon,
+  LockOpen,
+  MoveDiagonal,
+  RefreshCw,
+  Trash2,
+  Unlink,
+} from "lucide-react";
+import { useEffect } from "react";
+import { sender } from "~/platform/api/client";
+import { apiPath } from "~/platform/api/paths";
+import type { Volume } from "~/platform/api/types/instance";
+import { type DialogKind, useDialog } from "~/platform/navigation/useDialog";
+import { useWriteReason } from "~/platform/session/useWriteReason";
+import { useOperation } from "~/platform/operations/useOperation";
+import { ROOT } from "~/guests/instances/guest";
+import { IconButton } from "~/platform/ui/IconButton";
+import { Menu, MenuItem } from "~/platform/ui/Menu";
+import { warn } from "~/platform/ui/toasts";
+
+/** An entry that opens a dialog to change the volume. */
+interface Entry {
+  label: string;
+  icon: LucideIcon;
+  dialog: DialogKind;
+  danger?: boolean;
+  /** Why it does not apply to this volume. */
+  reason?(volume: Volume): string | undefined;
+}
+
+const ENTRIES: readonly Entry[] = [
+  { label: "Grow…", icon: MoveDiagonal, dialog: "grow-volume" },
+  { label: "Attach…", icon: Link2, dialog: "attach-volume", reason: attachedReason },
+  { label: "Detach…", icon: Unlink, dialog: "detach-volume", reason: detachReason },
+  { label: "Take a snapshot…", icon: Camera, dialog: "snapshot-volume", reason: unreadyReason },
+  { label: "Replication…", icon: Copy, dialog: "replicate-volume", reason: replicationReason },
+  { label: "Unblock…", icon: LockOpen, dialog: "unblock-volume", reason: unblockReason },
+  { label: "Delete…", icon: Trash2, dialog: "delete-volume", danger: true, reason: attachedReason },
+];
+
+/** The actions menu of a volume. */
+export function VolumeMenu(props: { volume: Volume }) {
+  const { volume } = props;
+  const { show } = useDialog();
+  const reason = useWriteReason("guests");
+  const { run, problem } = useOperation(
+    sender("POST", apiPath("volumes/{volume}:replicate", volume.id)),
+  );
+  useEffect(() => problem && warn("The replica was not updated", problem.detail), [problem]);
+  return (
+    <Menu
+      trigger={
+        <IconButton name={`Actions for ${volume.name}`} icon={<EllipsisVertical size={15} />} />
+      }
+    >
+      {volume.replication ? (
+        <MenuItem
+          icon={<RefreshCw size={14} />}
+          reason={reason ?? unreadyReason(volume)}
+          onSelect={() => void run(undefined)}
+        >
+          Replicate now
+        </MenuItem>
+      ) : null}
+      {ENTRIES.map((entry) => (
+        <MenuItem
+          key={entry.dialog}
+          icon={<entry.icon size={14} />}
+          danger={entry.danger}
+          reason={reason ?? entry.reason?.(volume)}
+          onSelect={() => show(entry.dialog, volume.id)}
+        >
+          {entry.label}
+        </MenuItem>
+      ))}
+    </Menu>
+  );
+}
+
+export function unreadyReason({ status }: Volume): string | undefined {
+  return status.state === "Ready" || status.state === "Degraded" ? undefined : "It is not ready.";
+}
+
+function unblockReason({ status }: Volume): string | undefined {
+  return status.blockedBy ? undefined : "It waits for no decision.";
+}
+
+function attachedReason({ instance, instanceName }: Volume): string | undefined {
+  return instance === "" ? undefined : `It is attached to ${instanceName}.`;
+}
+
+function detachReason({ instance, instanceName, path }: Volume): string | undefined {
+  if (instance === "") {
+    return "It is not attached.";
+  }
+  return path === ROOT ? `${instanceName} boots from it.` : undefined;
+}
+
+function replicationReason({ shared, status }: Volume): string | undefined {
+  if (shared) {
+    return "Shared storage needs no replica.";
+  }
+  return status.node === "" ? "It has no worker yet." : undefined;
+}

@@ -1,0 +1,18 @@
+import type * as api from "~/platform/api/schema";
+
+export type {
+  Image,
+  Flavor,
+  Cloud,
+  Keypair,
+  Secret,
+  Network,
+  Instance,
+  Volume,
+  Pool,
+} from "~/platform/api/schema";
+
+export type { Repository } from "~/platform/api/schema";
+
+export type InstanceBackup = api.InstanceBackupList["items"][number];
+export type Guest = NonNullable<api.Instance["guest"]>;

@@ -1,0 +1,59 @@
+import type { Operation } from "~/platform/api/types/work";
+import { sentence } from "~/platform/util/words";
+
+export const NODE_CONNECT = "node-connect";
+export const MIGRATION = "instance-migrate";
+export const CLUSTER_CONNECT = "cluster-connect";
+export const CLUSTER_DELETE = "cluster-delete";
+export const CLUSTER_ROLLOUTS: readonly string[] = ["cluster-rollout", "cluster-deploy"];
+export const MASTER_SWAPS: readonly string[] = ["master-swap", "master-stand-in"];
+
+export function hasEnded(operation: Pick<Operation, "status">): boolean {
+  return ["Succeeded", "Failed", "Cancelled"].includes(operation.status.state);
+}
+
+/** An operation's title, such as "Connect fra-1". */
+export function operationTitle(
+  operation: Pick<Operation, "type" | "subject" | "parameters">,
+): string {
+  const { type, subject, parameters = {} } = operation;
+  if (type === NODE_CONNECT) {
+    return `Connect ${parameters["name"] || parameters["host"] || subjectName(subject)}`;
+  }
+  if (type === CLUSTER_CONNECT) {
+    return `Create cluster ${parameters["name"] ?? subject}`;
+  }
+  if (type === "node-prepare") {
+    return `Install packages on ${subject}`;
+  }
+  if (type === MIGRATION) {
+    return `Migrate ${subject}`;
+  }
+  if (type === CLUSTER_DELETE) {
+    return `Delete cluster ${subject}`;
+  }
+  return `${sentence(type.replaceAll("-", " "))} ${subjectName(subject)}`.trim();
+}
+
+/** Describes an operation's result, with names instead of ids. */
+export function resultText(
+  operation: Pick<Operation, "type" | "subject" | "parameters" | "status">,
+): string {
+  const { type, parameters = {}, status } = operation;
+  const name = parameters["name"] || parameters["host"];
+  if (status.state !== "Succeeded") {
+    return status.result;
+  }
+  if (MASTER_SWAPS.includes(type) && status.result === parameters["node"]) {
+    return `The master has moved from ${operation.subject}.`;
+  }
+  if (type === CLUSTER_CONNECT && name !== undefined) {
+    return `${name} is created and linked.`;
+  }
+  return type === NODE_CONNECT && name !== undefined ? `${name} is Ready.` : status.result;
+}
+
+/** "node/fra-1" or "fra-1" → "fra-1". */
+function subjectName(subject: string): string {
+  return subject.slice(subject.indexOf("/") + 1);
+}
