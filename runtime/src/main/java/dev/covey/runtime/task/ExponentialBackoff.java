@@ -18,8 +18,13 @@ public record ExponentialBackoff(Duration first, Duration longest) {
      * @param before number of consecutive earlier failures
      */
     public Duration after(int before, IdGenerator ids) {
-        long doubled = first.toNanos() << Math.min(before, MAX_DOUBLINGS);
-        long most = Math.min(doubled, longest.toNanos());
+        long most = withoutJitter(before).toNanos();
         return Duration.ofNanos(most - ids.below(most / 2));
+    }
+
+    /** Like {@link #after}, for a single retrier, or a delay that must be the same each time it is computed. */
+    public Duration withoutJitter(int before) {
+        Duration doubled = first.multipliedBy(1L << Math.clamp(before, 0, MAX_DOUBLINGS));
+        return doubled.compareTo(longest) < 0 ? doubled : longest;
     }
 }

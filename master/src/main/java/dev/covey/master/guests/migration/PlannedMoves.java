@@ -17,6 +17,7 @@ import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.task.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,10 +32,8 @@ import java.util.stream.Stream;
 record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
 
     /** Short, because the usual cause is brief too, such as the restart of the target's agent. */
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
-
-    /** The longest pause is then a little over five minutes. */
-    private static final int MAX_DOUBLINGS = 4;
+    private static final ExponentialBackoff BACKOFF =
+            new ExponentialBackoff(Duration.ofSeconds(20), Duration.ofSeconds(320));
 
     private static final Duration FAILURES_COUNT_FOR = Duration.ofHours(1);
 
@@ -127,7 +126,7 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
                                 .orElse(operation.meta().createdAt())))
                 .filter(ended -> ended.isAfter(now.minus(FAILURES_COUNT_FOR)))
                 .toList();
-        Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.clamp(failures.size() - 1L, 0, MAX_DOUBLINGS));
+        Duration pause = BACKOFF.withoutJitter(failures.size() - 1);
         Instant since = isEvacuating() ? node.status().orElseThrow().since() : now.minus(pause);
         return failures.stream().anyMatch(ended -> !ended.isBefore(since));
     }

@@ -3,6 +3,7 @@ package dev.covey.master.platform.auth;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.net.ClientNetwork;
+import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ public final class LoginThrottle {
     private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
 
     private final Clock clock;
-    private final int maxDoublings;
+    private final ExponentialBackoff waits;
     private final Duration expiry;
     private final SequencedMap<Source, Failures> bySource = new LinkedHashMap<>();
     private final SequencedMap<ClientNetwork, Failures> byNetwork = new LinkedHashMap<>();
@@ -34,18 +35,18 @@ public final class LoginThrottle {
 
     /** Measures waits with the monotonic clock. */
     public LoginThrottle(Clock clock) {
-        this(clock, 9, Duration.ofMinutes(15));
+        this(clock, Duration.ofSeconds(512), Duration.ofMinutes(15));
     }
 
-    private LoginThrottle(Clock clock, int maxDoublings, Duration expiry) {
+    private LoginThrottle(Clock clock, Duration longestWait, Duration expiry) {
         this.clock = clock;
-        this.maxDoublings = maxDoublings;
+        this.waits = new ExponentialBackoff(FIRST_WAIT, longestWait);
         this.expiry = expiry;
     }
 
     /** Returns a throttle for codes of six digits, which allows some thirty guesses a week. */
     public static LoginThrottle forCodes(Clock clock) {
-        return new LoginThrottle(clock, 16, Duration.ofDays(7));
+        return new LoginThrottle(clock, Duration.ofHours(18), Duration.ofDays(7));
     }
 
     /** Refuses an attempt that comes too early after failures, with {@code too_many_logins}. */
@@ -54,8 +55,7 @@ public final class LoginThrottle {
         if (failures.count() < FREE_FAILURES) {
             return;
         }
-        int doublings = Math.min(failures.count() - FREE_FAILURES, maxDoublings);
-        Duration left = FIRST_WAIT.multipliedBy(1L << doublings).minus(clock.since(failures.lastNanos()));
+        Duration left = waits.withoutJitter(failures.count() - FREE_FAILURES).minus(clock.since(failures.lastNanos()));
         if (left.isPositive()) {
             throw new ProblemException(new Problem.LimitReached(
                     "too_many_logins", "Too many failed logins. Try again in %d s.".formatted(left.toSeconds() + 1)));

@@ -15,6 +15,7 @@ import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.task.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -31,10 +32,9 @@ public final class QuorumController implements Controller {
     private static final String GROUP = "group";
     private static final Duration OFTEN = Duration.ofSeconds(1);
     private static final Duration SELDOM = Duration.ofSeconds(10);
-    private static final Duration FIRST_RETRY = Duration.ofMillis(500);
-
     /** Caps the backoff at four seconds, because an administrator is waiting. */
-    private static final int MAX_DOUBLINGS = 3;
+    private static final ExponentialBackoff BACKOFF =
+            new ExponentialBackoff(Duration.ofMillis(500), Duration.ofSeconds(4));
 
     private static final int MAX_ERROR = 300;
 
@@ -169,7 +169,7 @@ public final class QuorumController implements Controller {
     private static ReconcilePlan failed(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Failed failed) {
         String error = failed.problem().message();
         String cut = error.substring(0, Math.min(error.length(), MAX_ERROR));
-        Duration pause = FIRST_RETRY.multipliedBy(1L << Math.min(row.attempt(), MAX_DOUBLINGS));
+        Duration pause = BACKOFF.withoutJitter(row.attempt());
         PendingQuorumChange next = new PendingQuorumChange(
                 row.description(),
                 row.epoch(),
