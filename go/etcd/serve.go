@@ -30,6 +30,7 @@ func serve(config *embed.Config) {
 	etcd, err := embed.StartEtcd(config)
 	check(err)
 	member := etcd.Server
+	go keepReserve(member.Cfg.BackendPath())
 	admin := &maintenance{MaintenanceServer: v3rpc.NewMaintenanceServer(member, nil), member: member}
 	server := grpc.NewServer(grpc.NumStreamWorkers(32), grpc.StaticStreamWindowSize(4<<20),
 		grpc.StaticConnWindowSize(4<<20))

@@ -1,5 +1,6 @@
 package dev.covey.store;
 
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.DatabaseVersion;
 import dev.covey.runtime.store.KeySpaceView;
@@ -127,7 +128,7 @@ final class EtcdSupervisor {
     }
 
     private void start(Optional<MemberStatus> leader) {
-        if (directory.root().toFile().getUsableSpace() < MIN_FREE_BYTES) {
+        if (!DiskReserve.canWrite(directory.root(), MIN_FREE_BYTES)) {
             forgetCrashes();
             report("The disk of %s is full. The database starts again when %d MiB are free."
                     .formatted(directory.root(), MIN_FREE_BYTES >> 20));

@@ -2,6 +2,7 @@ package dev.covey.node.preflight;
 
 import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.runtime.blob.DiskReserve;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -80,7 +81,7 @@ public final class PreflightChecks {
 
     /** Checks that an existing node's disk has space for the database to grow. */
     public static List<String> freeSpace(Path directory) {
-        return freeSpace(directory, MIN_TO_RUN_BYTES);
+        return DiskReserve.canWrite(directory, MIN_TO_RUN_BYTES) ? List.of() : freeSpace(directory, MIN_TO_RUN_BYTES);
     }
 
     private static List<String> freeSpace(Path existing, long least) {

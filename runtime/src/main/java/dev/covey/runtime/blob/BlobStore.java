@@ -60,8 +60,8 @@ public final class BlobStore {
      * @param total the blob's full size
      * @param offset the chunk's position
      * @return the bytes received so far; the total once complete and verified
-     * @throws IOException if the chunk leaves a gap, or if the digest does not match, in which case the transfer must
-     *     restart
+     * @throws IOException if the blob would enter the {@link DiskReserve}, if the chunk leaves a gap, or if the digest
+     *     does not match, in which case the transfer must restart
      */
     public synchronized long append(String digest, long total, long offset, ByteBuffer content) throws IOException {
         if (find(digest).isPresent()) {
@@ -72,6 +72,7 @@ public final class BlobStore {
         if (ahead > 0 || offset + content.remaining() > total) {
             throw new IOException("expected the chunk after byte %d of %d".formatted(part.length(), total));
         }
+        DiskReserve.require(DurableFiles.createDirectories(directory), total - part.length());
         ByteBuffer news = content.duplicate();
         news.position(news.position() + (int) Math.min(news.remaining(), -ahead));
         long length = write(digest, part, news);
@@ -82,7 +83,6 @@ public final class BlobStore {
     }
 
     private long write(String digest, Part part, ByteBuffer news) throws IOException {
-        DurableFiles.createDirectories(directory);
         part.digest().update(news.duplicate());
         long length = part.length();
         try (FileChannel file = FileChannel.open(path(digest), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -2,6 +2,7 @@ package dev.covey.agent.guests.instances;
 
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeReply;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
     private static Content saved(Source image, Path file) throws InstanceException {
         try {
             MessageDigest digest = Sha256Digests.newDigest();
-            try (OutputStream to = new DigestOutputStream(Files.newOutputStream(file), digest)) {
+            try (OutputStream to = new DigestOutputStream(DiskReserve.newOutputStream(file), digest)) {
                 image.write(to);
             }
             return Content.newBuilder()

@@ -1,6 +1,7 @@
 package dev.covey.agent.platform.health;
 
 import dev.covey.model.cluster.nodes.HostAlert;
+import dev.covey.runtime.blob.DiskReserve;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -17,13 +18,13 @@ public record DiskSpace(long freeBytes, long totalBytes) {
         return new DiskSpace(path.toFile().getUsableSpace(), path.toFile().getTotalSpace());
     }
 
-    /** A disk is full below 64 MB, and nearly full below 5 % (at least 300 MB, at most 2 GB). */
+    /** A disk is full below 64 MB, and nearly full below its {@link DiskReserve}. */
     public Optional<HostAlert> alert() {
         String free = freeBytes / MB + " MB are free.";
         if (freeBytes < FULL_BYTES) {
             return Optional.of(new HostAlert(HostAlert.Cause.DISK_FULL, "The disk is full: " + free));
         }
-        return freeBytes < Math.clamp(totalBytes / 20, 300 * MB, 2000 * MB)
+        return freeBytes < DiskReserve.bytes(totalBytes)
                 ? Optional.of(new HostAlert(HostAlert.Cause.DISK_LOW, "The disk is nearly full: " + free))
                 : Optional.empty();
     }

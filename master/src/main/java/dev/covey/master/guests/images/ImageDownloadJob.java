@@ -17,6 +17,7 @@ import dev.covey.model.guests.storage.ImageLayoutDetector;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.time.Clock;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -46,9 +47,6 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     private static final Duration MAX_DURATION = Duration.ofHours(12);
     private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
-
-    /** The cluster's database may be on the same disk. */
-    private static final long RESERVED_BYTES = 1L << 30;
 
     @Override
     public String type() {
@@ -159,10 +157,8 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
         if (bytes > ImageSpec.MAX_BYTES) {
             throw failed(url, "it is larger than " + (ImageSpec.MAX_BYTES >> 30) + " GiB");
         }
-        if (Files.getFileStore(file).getUsableSpace() - (bytes - received) < RESERVED_BYTES) {
-            throw failed(
-                    url,
-                    "it would leave less than %d GiB free on the active master's disk".formatted(RESERVED_BYTES >> 30));
+        if (!DiskReserve.hasRoom(file, bytes - received)) {
+            throw failed(url, String.valueOf(DiskReserve.exceeded(file).getMessage()));
         }
     }
 
