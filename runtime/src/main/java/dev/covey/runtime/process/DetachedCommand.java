@@ -1,19 +1,18 @@
 package dev.covey.runtime.process;
 
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Wraps a command so that it survives a restart or a kill of this process: it gets its own session and, where systemd
  * runs, its own scope unit. Each wrapper replaces itself with the next, so the program keeps the process id that
- * {@link ProcessBuilder#start} returns. Thread-safe; blocks.
+ * {@link ExternalProgram#startService} returns. Thread-safe; blocks.
  */
 public final class DetachedCommand {
     /**
@@ -22,7 +21,7 @@ public final class DetachedCommand {
      */
     public static final String OUTLASTS_SHUTDOWN = "DefaultDependencies=no";
 
-    private static final long PROBE_TIMEOUT_SECONDS = 10;
+    private static final TimeLimit PROBE_LIMIT = TimeLimit.of(Duration.ofSeconds(10));
 
     /** The shell adds its process id, which makes the unit's name unique. */
     private static final String IN_SCOPE =
@@ -45,7 +44,8 @@ public final class DetachedCommand {
         boolean systemd =
                 Files.isDirectory(Path.of("/run/systemd/system")) && "root".equals(System.getProperty("user.name"));
         List<String> wrapped = new ArrayList<>(systemd && works(scope) ? scope : List.of());
-        wrapped.add("setsid");
+        // In the leader of a process group, as under ExternalProgram.run, setsid must fork (setsid(1)).
+        wrapped.addAll(List.of("setsid", "--wait"));
         wrapped.addAll(command);
         return wrapped;
     }
@@ -70,20 +70,11 @@ public final class DetachedCommand {
     /** Returns whether a wrapper, such as {@code unshare -m}, can run a command on this machine. */
     public static boolean works(List<String> wrapper) {
         try {
-            Process probe = new ProcessBuilder(
+            return ExternalProgram.of(
                             Stream.concat(wrapper.stream(), Stream.of("true")).toList())
-                    .redirectErrorStream(true)
-                    .redirectOutput(Redirect.DISCARD)
-                    .start();
-            try {
-                return probe.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS) && probe.exitValue() == 0;
-            } finally {
-                probe.destroyForcibly();
-            }
+                    .run(PROBE_LIMIT)
+                    .succeeded();
         } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             return false;
         }
     }

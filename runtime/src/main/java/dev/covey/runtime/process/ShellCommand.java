@@ -1,15 +1,11 @@
 package dev.covey.runtime.process;
 
-import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs an administrator's shell command with a clean environment and bounded time and output. Thread-safe; blocks.
@@ -19,9 +15,10 @@ import java.util.concurrent.TimeUnit;
  */
 public record ShellCommand(List<String> wrapper, Duration timeout) {
     private static final int MAX_OUTPUT_BYTES = 1024;
-    private static final long POLL_MILLIS = 20;
+
     private static final int NOT_STARTED = 127;
     private static final int KILLED = 137;
+    private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /**
      * How a command ended.
@@ -34,49 +31,29 @@ public record ShellCommand(List<String> wrapper, Duration timeout) {
     public Result run(String script, Map<String, String> environment) throws InterruptedException {
         List<String> command = new ArrayList<>(wrapper);
         // Other users can read the arguments of a process, but not its environment.
-        command.addAll(List.of(
-                "timeout",
-                "-s",
-                "KILL",
-                String.valueOf(timeout.toSeconds()),
-                "/bin/sh",
-                "-c",
-                "eval \"$COVEY_SCRIPT\""));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(new File("/"))
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true);
-        builder.environment().clear();
-        builder.environment().putAll(environment);
-        builder.environment().put("COVEY_SCRIPT", script);
-        builder.environment().put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        command.addAll(List.of("/bin/sh", "-c", "eval \"$COVEY_SCRIPT\""));
         try {
-            return await(builder.start());
+            ProgramResult result = ExternalProgram.of(command)
+                    .directory(Path.of("/"))
+                    .clearVariables()
+                    .variables(environment)
+                    .variables(Map.of("COVEY_SCRIPT", script, "PATH", PATH))
+                    .keepLastBytes(MAX_OUTPUT_BYTES)
+                    .run(TimeLimit.of(timeout));
+            return new Result(result.exitCode(), printable(result.text()));
+        } catch (ProgramTimeoutException e) {
+            return new Result(
+                    KILLED,
+                    printable("%s\nKilled. The time limit is %d s.".formatted(e.output(), timeout.toSeconds())));
         } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             return new Result(NOT_STARTED, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Never blocks on the pipe, because a daemon that the command started may keep it open. */
-    private Result await(Process process) throws IOException, InterruptedException {
-        try (InputStream output = process.getInputStream()) {
-            ByteArrayOutputStream tail = new ByteArrayOutputStream();
-            boolean ended = false;
-            while (!ended) {
-                ended = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                tail.writeBytes(output.readNBytes(output.available()));
-                byte[] all = tail.toByteArray();
-                int kept = Math.min(all.length, MAX_OUTPUT_BYTES);
-                tail.reset();
-                tail.write(all, all.length - kept, kept);
-            }
-            String text = tail.toString(StandardCharsets.UTF_8).replaceAll("[\\p{Cc}&&[^\n]]", " ");
-            String note = process.exitValue() == KILLED
-                    ? "\nKilled. The time limit is %d s.".formatted(timeout.toSeconds())
-                    : "";
-            return new Result(process.exitValue(), (text + note).strip());
-        } finally {
-            process.destroy();
-        }
+    private static String printable(String text) {
+        return text.replaceAll("[\\p{Cc}&&[^\n]]", " ").strip();
     }
 }
