@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId></dependency>
+    <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
     <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId></dependency>

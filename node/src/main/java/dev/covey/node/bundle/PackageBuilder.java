@@ -6,8 +6,13 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.ProgramTimeoutException;
+import dev.covey.runtime.process.RunningProgram;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
@@ -16,11 +21,11 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +50,7 @@ public final class PackageBuilder {
     private @Nullable PackageTarball made;
     private @Nullable PackageTarball other;
     private String otherStamp = "";
-    private volatile Optional<Process> packing = Optional.empty();
+    private volatile Optional<RunningProgram> packing = Optional.empty();
 
     /**
      * Creates a packager without building anything.
@@ -117,11 +122,7 @@ public final class PackageBuilder {
 
     /** Stops a running build, which would otherwise outlive this process. */
     public void stop() {
-        packing.ifPresent(process -> {
-            List<ProcessHandle> all = process.descendants().toList();
-            process.destroy();
-            all.forEach(ProcessHandle::destroy);
-        });
+        packing.ifPresent(RunningProgram::terminate);
     }
 
     /** Digests by architecture, for the script; empty for a package that is not there. */
@@ -167,25 +168,20 @@ public final class PackageBuilder {
 
     private void pack(Path file) throws IOException {
         Path logFile = Files.createTempFile("covey-bundle", ".log");
-        try {
-            String packer = home.resolve("bin/covey-bundle").toString();
-            ProcessBuilder builder = new ProcessBuilder("nice", packer, file.toString())
-                    .redirectErrorStream(true)
-                    .redirectOutput(logFile.toFile());
-            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-            Process process = builder.start();
+        // The kernel gives each session an equal share of the processors, so a new one would undo "nice".
+        ExternalProgram packer = ExternalProgram.of(
+                        "nice", home.resolve("bin/covey-bundle").toString(), file.toString())
+                .inThisSession()
+                .outputTo(Redirect.to(logFile.toFile()))
+                .variables(Map.of("JAVA_HOME", System.getProperty("java.home")));
+        try (RunningProgram process = packer.start(TimeLimit.of(Duration.ofMinutes(MINUTES_TO_PACK)))) {
             packing = Optional.of(process);
-            process.getOutputStream().close();
-            if (!process.waitFor(MINUTES_TO_PACK, TimeUnit.MINUTES)) {
-                process.destroy();
-                throw failed("it took longer than " + MINUTES_TO_PACK + " minutes");
-            }
-            if (process.exitValue() != 0) {
+            process.input().close();
+            if (process.awaitExit() != 0) {
                 throw failed(Files.readString(logFile).strip());
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw failed("it was interrupted");
+        } catch (ProgramTimeoutException e) {
+            throw failed("it took longer than " + MINUTES_TO_PACK + " minutes");
         } finally {
             Files.deleteIfExists(logFile);
         }

@@ -7,11 +7,14 @@ import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.runtime.ids.IdGenerator;
-import java.io.File;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.ProgramResult;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -29,6 +32,7 @@ final class DemoMachine implements AutoCloseable {
     private static final String NETWORK = "203.0.113.";
 
     private static final int PORTS_PER_SERVER = 10;
+    private static final TimeLimit STEP_LIMIT = TimeLimit.of(Duration.ofMinutes(5));
 
     private final Path script;
     private final Process guard;
@@ -40,7 +44,7 @@ final class DemoMachine implements AutoCloseable {
 
     DemoMachine(Path home, IdGenerator ids) throws IOException {
         script = home.toRealPath().resolve("bin/covey-demo");
-        guard = script("guard").redirectError(Redirect.INHERIT).start();
+        guard = service(List.of("guard")).errorsTo(Redirect.INHERIT).startService();
         String made = guard.inputReader().readLine();
         if (made == null) {
             throw failed("Cannot create the demo's directory in /tmp.");
@@ -55,13 +59,7 @@ final class DemoMachine implements AutoCloseable {
 
     /** Moves the calling thread to the servers' own network, if this machine lets it. */
     void isolate() throws IOException {
-        if (script("can_isolate")
-                        .redirectError(Redirect.DISCARD)
-                        .start()
-                        .onExit()
-                        .join()
-                        .exitValue()
-                == 0) {
+        if (script(List.of("can_isolate")).run(STEP_LIMIT).succeeded()) {
             NetworkNamespace.enterNew();
             isolated = true;
             run("switch", internetAddress());
@@ -104,10 +102,10 @@ final class DemoMachine implements AutoCloseable {
     Process boot(DemoServer server, List<String> arguments, String input) throws IOException {
         DurableFiles.createDirectories(server.directory());
         DurableFiles.delete(server.data().ready());
-        ProcessBuilder builder =
-                isolated ? script("isolated_server", server.name(), server.address()) : script("plain_server");
-        builder.command().addAll(arguments);
-        return start(builder, server.directory(), Redirect.appendTo(server.log().toFile()), input);
+        List<String> words = new ArrayList<>(
+                isolated ? List.of("isolated_server", server.name(), server.address()) : List.of("plain_server"));
+        words.addAll(arguments);
+        return start(words, server.directory(), Redirect.appendTo(server.log().toFile()), input);
     }
 
     /** Kills a server's processes. Its network stays and refuses connections, so the other servers notice at once. */
@@ -132,14 +130,11 @@ final class DemoMachine implements AutoCloseable {
     /** Starts a function of the script or any program, with its output in a file of the demo's directory. */
     Process start(String log, String input, List<String> words) throws IOException {
         Redirect output = Redirect.to(directory.resolve(log).toFile());
-        return start(script(words.toArray(String[]::new)), directory, output, input);
+        return start(words, directory, output, input);
     }
 
-    private static Process start(ProcessBuilder builder, Path where, Redirect output, String input) throws IOException {
-        Process process = builder.directory(where.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output)
-                .start();
+    private Process start(List<String> words, Path where, Redirect output, String input) throws IOException {
+        Process process = service(words).directory(where).outputTo(output).startService();
         try (var in = process.getOutputStream()) {
             in.write(input.getBytes(StandardCharsets.UTF_8));
         }
@@ -148,18 +143,22 @@ final class DemoMachine implements AutoCloseable {
 
     /** Runs a function of the script or any program to its end. */
     void run(String... words) throws IOException {
-        Process process = start(script(words), directory, Redirect.PIPE, "");
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.onExit().join().exitValue() != 0) {
-            throw failed("'%s' failed: %s".formatted(String.join(" ", words), output.strip()));
+        ProgramResult result = script(List.of(words)).directory(directory).run(STEP_LIMIT);
+        if (!result.succeeded()) {
+            throw failed("'%s' failed: %s".formatted(String.join(" ", words), result.text()));
         }
     }
 
     /** In a session of its own, a process gets no Ctrl-C: the guard ends all of them. */
-    private ProcessBuilder script(String... words) {
-        List<String> command = new ArrayList<>(List.of("setsid", "sh", script.toString()));
-        command.addAll(List.of(words));
-        return new ProcessBuilder(command).directory(new File("/"));
+    private ExternalProgram service(List<String> words) {
+        return script(words, "setsid");
+    }
+
+    private ExternalProgram script(List<String> words, String... launcher) {
+        List<String> command = new ArrayList<>(List.of(launcher));
+        command.addAll(List.of("sh", script.toString()));
+        command.addAll(words);
+        return ExternalProgram.of(command).directory(Path.of("/"));
     }
 
     @Override

@@ -8,9 +8,14 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.ImportReport;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.RunningProgram;
+import dev.covey.runtime.process.TimeLimit;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +49,7 @@ public final class ImportProcess implements ImportUploads, AutoCloseable {
     private final Map<String, Long> sizes = new HashMap<>();
     private String upload = "";
     private TaskRunner.Cancel expiry = () -> {};
-    private Optional<Process> process = Optional.empty();
+    private Optional<RunningProgram> process = Optional.empty();
 
     /** Deletes what a crash has left. Starts nothing until an upload comes. */
     public ImportProcess(Path program, Path dataDirectory, TaskRunner tasks) {
@@ -97,16 +102,16 @@ public final class ImportProcess implements ImportUploads, AutoCloseable {
         requireIdle();
         audit.run();
         keep();
-        ProcessBuilder builder = new ProcessBuilder(arguments(request))
-                .directory(directory.toFile())
-                .redirectOutput(directory.resolve("report").toFile())
-                .redirectError(directory.resolve("errors").toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("COVEY_"));
-        builder.environment().put("COVEY_JAVA_OPTS", "-Djava.io.tmpdir=.");
+        ExternalProgram importer = ExternalProgram.of(arguments(request))
+                .directory(directory)
+                .outputTo(Redirect.to(directory.resolve("report").toFile()))
+                .errorsTo(Redirect.to(directory.resolve("errors").toFile()))
+                .keepVariables(name -> !name.startsWith("COVEY_"))
+                .variables(Map.of("COVEY_JAVA_OPTS", "-Djava.io.tmpdir=."));
         try {
-            Process started = builder.start();
+            RunningProgram started = importer.start(TimeLimit.of(KEPT_FOR.plusMinutes(1)));
             process = Optional.of(started);
-            started.getOutputStream().close();
+            started.input().close();
         } catch (IOException e) {
             throw failed(e);
         }
@@ -135,20 +140,20 @@ public final class ImportProcess implements ImportUploads, AutoCloseable {
     @Override
     public ImportRunView await(String id, Duration timeout) {
         try {
-            lastRun(id).waitFor(timeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            var _ = lastRun(id).isOverWithin(timeout);
+        } catch (InterruptedIOException e) {
+            // The caller gets the present state.
         }
         return state(id);
     }
 
-    private synchronized Process lastRun(String id) {
+    private synchronized RunningProgram lastRun(String id) {
         require(id);
         return process.orElseThrow(() -> HttpErrors.notFound("This upload has not been run."));
     }
 
     private synchronized ImportRunView state(String id) {
-        if (lastRun(id).isAlive()) {
+        if (!lastRun(id).isOver()) {
             return new ImportRunView(true, Optional.empty(), "");
         }
         String report = output("report");
@@ -182,7 +187,7 @@ public final class ImportProcess implements ImportUploads, AutoCloseable {
     @Override
     public synchronized void close() {
         // It ends its parser and deletes its copies itself.
-        process.ifPresent(Process::destroy);
+        process.ifPresent(RunningProgram::terminate);
         process = Optional.empty();
         upload = "";
         sizes.clear();
@@ -207,7 +212,7 @@ public final class ImportProcess implements ImportUploads, AutoCloseable {
     }
 
     private void requireIdle() {
-        if (process.filter(Process::isAlive).isPresent()) {
+        if (process.filter(run -> !run.isOver()).isPresent()) {
             throw new ProblemException(
                     new Problem.Conflict("import_running", "An import is running. Wait for its end."));
         }

@@ -6,10 +6,13 @@ import dev.covey.importer.database.SourceErrors;
 import dev.covey.importer.database.SourceReader;
 import dev.covey.importer.database.SourceTransfer;
 import dev.covey.model.disk.DurableFiles;
-import dev.covey.runtime.task.Deadline;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.RunningProgram;
+import dev.covey.runtime.process.TimeLimit;
 import dev.covey.runtime.task.ShutdownHook;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,22 +67,22 @@ record IsolatedReader(Duration timePerPart) implements SourceReader {
                 scratch.toAbsolutePath().toString(),
                 Long.toString(limit.toSeconds() + 1)));
         command.addAll(wanted);
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
         // The environment may hold a token.
-        builder.environment().keySet().removeIf(name -> !name.matches("LANG|LC_.*"));
-        Process parser = builder.start();
-        ShutdownHook.killOnExit(parser);
-        Deadline deadline = new Deadline(limit, parser::destroyForcibly);
-        try (deadline;
-                InputStream result = parser.getInputStream()) {
+        RunningProgram parser = ExternalProgram.of(command)
+                .keepVariables(name -> name.matches("LANG|LC_.*"))
+                .errorsTo(Redirect.DISCARD)
+                .start(TimeLimit.of(limit));
+        ShutdownHook.onExit(parser::kill);
+        try (parser;
+                InputStream result = parser.output()) {
             return SourceTransfer.read(result);
         } catch (IOException e) {
-            throw deadline.hasPassed()
+            throw parser.hasTimedOut()
                     ? SourceErrors.unusable(
                             "Reading the database took more than %d s, so it was stopped.".formatted(limit.toSeconds()))
                     : SourceErrors.damaged("it has made the parser fail, perhaps for lack of memory");
         } finally {
-            parser.destroyForcibly().onExit().join();
+            var _ = parser.isOverWithin(Duration.ofSeconds(5)); // before its files are deleted
         }
     }
 

@@ -4,10 +4,10 @@ import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.vpn.inbounds.SiteProbe;
 import dev.covey.model.net.HostPort;
 import dev.covey.model.vpn.InboundEndpoint;
-import dev.covey.runtime.task.Deadline;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,22 +37,18 @@ public record RealityProbe(Optional<Path> core) implements SiteProbe {
     }
 
     private static Finding run(Path program, String address, String name) {
-        ProcessBuilder builder = new ProcessBuilder(
-                        program.toString(), "check-site", "-address=" + address, "-name=" + name)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().clear();
         try {
-            Process process = builder.start();
-            try (var _ = new Deadline(TIMEOUT, process::destroyForcibly);
-                    InputStream output = process.getErrorStream()) {
-                String word = new String(output.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.US_ASCII);
-                return Stream.of(Finding.values())
-                        .filter(finding -> finding.name().equals(word))
-                        .findFirst()
-                        .orElse(Finding.UNCHECKED);
-            } finally {
-                process.destroyForcibly();
-            }
+            String word = ExternalProgram.of(program.toString(), "check-site", "-address=" + address, "-name=" + name)
+                    .clearVariables()
+                    .outputTo(Redirect.DISCARD)
+                    .errorsTo(Redirect.PIPE)
+                    .keepLastBytes(MAX_OUTPUT_BYTES)
+                    .run(TimeLimit.of(TIMEOUT))
+                    .text();
+            return Stream.of(Finding.values())
+                    .filter(finding -> finding.name().equals(word))
+                    .findFirst()
+                    .orElse(Finding.UNCHECKED);
         } catch (IOException e) {
             return Finding.UNCHECKED;
         }

@@ -4,8 +4,11 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.TimeLimit;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,16 +88,12 @@ final class SupervisedService implements SystemService {
     public void resume() {
         try {
             // setsid lets it survive a logout.
-            new ProcessBuilder("setsid", "-f", script().toString())
-                    .redirectInput(Path.of("/dev/null").toFile())
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .waitFor();
+            ExternalProgram.of("setsid", "-f", script().toString())
+                    .inputFrom(Path.of("/dev/null"))
+                    .outputTo(Redirect.DISCARD)
+                    .run(TimeLimit.of(Duration.ofMinutes(1)));
         } catch (IOException e) {
             throw notStarted(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -2,45 +2,40 @@ package dev.covey.node.service;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.ProgramResult;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 
 /** Runs short system commands, such as {@code systemctl}. */
 final class SystemCommands {
 
+    /** Stopping the node's unit may take as long as its {@code TimeoutStopSec}. */
+    private static final TimeLimit LIMIT = TimeLimit.of(Duration.ofMinutes(15));
+
     private SystemCommands() {}
 
-    /** Runs a command and returns its exit code; a program that is not there counts as 127. */
+    /** Runs a command and returns its exit code; a program that is missing or hangs counts as 127. */
     static int run(String... command) {
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.waitFor();
+            return ExternalProgram.of(command).run(LIMIT).exitCode();
         } catch (IOException e) {
             return 127;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return 1;
         }
     }
 
     /** Runs a command and throws with its output if it fails. */
     static void runChecked(String... command) {
         try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            byte[] output = process.getInputStream().readNBytes(64 * 1024);
-            if (process.waitFor() != 0) {
-                throw failed(command, new String(output, StandardCharsets.UTF_8).strip());
+            ProgramResult result =
+                    ExternalProgram.of(command).keepLastBytes(64 << 10).run(LIMIT);
+            if (!result.succeeded()) {
+                throw failed(command, result.text());
             }
         } catch (IOException e) {
             throw failed(command, String.valueOf(e.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw failed(command, "interrupted");
         }
     }
 

@@ -10,6 +10,7 @@ import dev.covey.node.service.SystemService;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,13 +64,10 @@ record VersionSwitch(DataDirectory directory, Clock clock, Consumer<Path> servic
                 directory.root().toString()));
         Path log = directory.log().resolve("upgrade.log");
         record.write(directory);
-        if (UpgradePrograms.builder(command)
-                        .redirectOutput(log.toFile())
-                        .start()
-                        .onExit()
-                        .join()
-                        .exitValue()
-                != 0) {
+        if (!UpgradePrograms.prepare(command)
+                .outputTo(Redirect.to(log.toFile()))
+                .run(UpgradePrograms.LIMIT)
+                .succeeded()) {
             record.ended("It could not begin its restart. See %s.".formatted(log))
                     .write(directory);
         }

@@ -19,9 +19,9 @@ public final class ShutdownHook {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(bound)));
     }
 
-    /** Kills a child process when the JVM starts to exit, unless it has ended by then. */
-    public static void killOnExit(Process child) {
-        Runtime.getRuntime().addShutdownHook(new Thread(child::destroyForcibly));
+    /** Runs a short action when the JVM starts to exit. */
+    public static void onExit(Runnable action) {
+        Runtime.getRuntime().addShutdownHook(new Thread(action));
     }
 
     private void end(Duration bound) {

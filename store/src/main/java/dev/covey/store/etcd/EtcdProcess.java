@@ -4,9 +4,13 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.process.DetachedCommand;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.ProgramResult;
+import dev.covey.runtime.process.TimeLimit;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -88,9 +91,9 @@ public final class EtcdProcess {
     public void start(String node, List<String> flags) {
         List<String> launcher = DetachedCommand.of("etcd", List.of(), "CPUWeight=500", "IOWeight=500");
         try {
-            child = builder(launcher, node, flags, "serve")
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            child = prepare(launcher, node, flags, "serve")
+                    .outputTo(Redirect.DISCARD)
+                    .startService();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -99,29 +102,28 @@ public final class EtcdProcess {
     /** Runs one of the program's offline commands and returns what it prints. */
     public String run(String node, List<String> flags, String command) {
         try {
-            Process tool = builder(List.of(), node, flags, command).start();
-            String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (tool.onExit().join().exitValue() != 0) {
+            ProgramResult tool =
+                    prepare(List.of(), node, flags, command).run(TimeLimit.withoutProgress(Duration.ofMinutes(10)));
+            if (!tool.succeeded()) {
                 throw new IOException(lastError());
             }
-            return output.strip();
+            return tool.text();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private ProcessBuilder builder(List<String> launcher, String node, List<String> flags, String command) {
+    private ExternalProgram prepare(List<String> launcher, String node, List<String> flags, String command) {
         List<String> words = new ArrayList<>(launcher);
         words.addAll(List.of(program.toString(), "--name=" + node, "--data-dir=" + directory.data()));
         words.addAll(flags);
         words.add(command);
-        ProcessBuilder builder = new ProcessBuilder(words)
-                .directory(directory.sockets().toFile())
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectError(ProcessBuilder.Redirect.appendTo(directory.log().toFile()));
         // etcd would send its peer traffic to an HTTP_PROXY, and needs none of Covey's secrets.
-        builder.environment().keySet().retainAll(Set.of("PATH"));
-        return builder;
+        return ExternalProgram.of(words)
+                .keepVariables("PATH"::equals)
+                .directory(directory.sockets())
+                .inputFrom(Path.of("/dev/null"))
+                .errorsTo(Redirect.appendTo(directory.log().toFile()));
     }
 
     /** Stops the process and waits for its end. */

@@ -1,11 +1,15 @@
 package dev.covey.cli.command.guests;
 
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.ProgramResult;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +21,7 @@ import java.util.regex.Pattern;
 final class RawTerminal implements AutoCloseable {
 
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,3}) ([0-9]{1,3})");
-    private static final int SECONDS = 5;
+    private static final TimeLimit STTY_LIMIT = TimeLimit.of(Duration.ofSeconds(30));
 
     /**
      * A script that prints the terminal size at startup and on each SIGWINCH, which Java cannot catch. It exits with
@@ -49,9 +53,9 @@ final class RawTerminal implements AutoCloseable {
 
     /** Reports each size change. Blocks until the callback fails or the process exits. */
     void follow(Consumer<Size> onResize) throws IOException {
-        Process shell = new ProcessBuilder("sh", "-c", SAY_SIZES)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        Process shell = ExternalProgram.of("sh", "-c", SAY_SIZES)
+                .errorsTo(Redirect.DISCARD)
+                .startService();
         try (BufferedReader sizes = shell.inputReader(StandardCharsets.US_ASCII)) {
             for (String line = sizes.readLine(); line != null; line = sizes.readLine()) {
                 onResize.accept(size(line));
@@ -71,19 +75,14 @@ final class RawTerminal implements AutoCloseable {
     private static String stty(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("stty"));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        try (var printed = process.getInputStream()) {
-            String text = new String(printed.readAllBytes(), StandardCharsets.US_ASCII).strip();
-            if (!process.waitFor(SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new IOException("stty " + String.join(" ", arguments) + " failed");
-            }
-            return text;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+        ProgramResult result = ExternalProgram.of(command)
+                .onTerminal()
+                .errorsTo(Redirect.DISCARD)
+                .run(STTY_LIMIT);
+        if (!result.succeeded()) {
+            throw new IOException("stty " + String.join(" ", arguments) + " failed");
         }
+        return result.text();
     }
 
     @Override

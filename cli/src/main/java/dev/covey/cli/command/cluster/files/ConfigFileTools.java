@@ -8,11 +8,16 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.ProblemException;
 import dev.covey.model.files.ConfigPaths;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.ProgramResult;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.Console;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -79,9 +84,11 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
     }
 
     private static String runEditor(String editor, Path copy) throws IOException, InterruptedException {
-        int exit = new ProcessBuilder("/bin/sh", "-c", editor + " \"$1\"", "sh", copy.toString())
-                .inheritIO()
-                .start()
+        int exit = ExternalProgram.of("/bin/sh", "-c", editor + " \"$1\"", "sh", copy.toString())
+                .onTerminal()
+                .outputTo(Redirect.INHERIT)
+                .errorsTo(Redirect.INHERIT)
+                .startService()
                 .waitFor();
         if (exit != 0) {
             throw new CliException(
@@ -97,12 +104,12 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
         try {
             Files.write(left, ConfigFileClient.content(from));
             Files.write(right, ConfigFileClient.content(to));
-            Process diff = new ProcessBuilder(
+            ProgramResult diff = ExternalProgram.of(
                             "diff", "-u", "-L", label(from), "-L", label(to), left.toString(), right.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String text = new String(diff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (diff.waitFor() > 1) {
+                    .inThisSession()
+                    .run(TimeLimit.of(Duration.ofMinutes(1)));
+            String text = new String(diff.bytes(), StandardCharsets.UTF_8);
+            if (diff.exitCode() > 1) {
                 throw new IOException(text);
             }
             return text;
