@@ -8,6 +8,7 @@ import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.doctor.DoctorChecks;
 import dev.covey.node.doctor.LocalStatus;
 import dev.covey.node.program.BuildVersion;
+import dev.covey.runtime.process.TimeLimit;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.StoreDirectory;
 import java.io.IOException;
@@ -155,7 +156,8 @@ public record SupportBundle(DataDirectory directory, Supplier<ApiClient> api, Cl
             String script = "PATH=$PATH:/usr/sbin:/sbin; { echo; %s; } 2>&1 | tail -c 1000000 | tail -n +2"
                     .formatted(command.getValue());
             bundle.text(
-                    "machine/" + command.getKey() + ".txt", () -> programs.output("timeout", "10", "sh", "-c", script));
+                    "machine/" + command.getKey() + ".txt",
+                    () -> programs.within(TimeLimit.of(Duration.ofSeconds(10))).output("sh", "-c", script));
         }
     }
 }

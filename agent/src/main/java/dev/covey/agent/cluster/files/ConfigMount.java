@@ -1,7 +1,10 @@
 package dev.covey.agent.cluster.files;
 
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.task.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConfigMount implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigMount.class);
+    private static final Duration MOUNT_TIMEOUT = Duration.ofMinutes(1);
 
     private final Process process;
 
@@ -28,8 +32,11 @@ public final class ConfigMount implements AutoCloseable {
         List<String> command = new ArrayList<>(program);
         command.add(socket.toAbsolutePath().toString());
         command.add(mountPoint.toAbsolutePath().toString());
-        process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String line = process.inputReader().readLine();
+        process = ExternalProgram.of(command).startService();
+        String line;
+        try (var _ = new Deadline(MOUNT_TIMEOUT, process.toHandle()::destroyForcibly)) {
+            line = process.inputReader().readLine();
+        }
         if (!"mounted".equals(line)) {
             close();
             throw new IOException(Objects.requireNonNullElse(line, "covey-fs has exited"));

@@ -1,10 +1,14 @@
 package dev.covey.agent.guests.archives;
 
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.RunningProgram;
+import dev.covey.runtime.process.TimeLimit;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +21,10 @@ final class ArchiveProgram implements Closeable {
     private static final int MAX_OUTPUT_BYTES = 64 << 20;
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
 
-    private final Process process;
+    /** restic retries an unreachable repository for a quarter of an hour, and then says why it failed. */
+    private static final TimeLimit LIMIT = TimeLimit.withoutProgress(Duration.ofHours(1));
+
+    private final RunningProgram process;
     private final Path errors;
     private final TaskRunner.Cancel watch;
     private volatile boolean abandoned;
@@ -28,26 +35,27 @@ final class ArchiveProgram implements Closeable {
      * @param scratch holds its error messages
      * @param abandon says when nobody waits for the result any longer
      */
-    ArchiveProgram(ProcessBuilder builder, Path scratch, TaskRunner tasks, BooleanSupplier abandon) throws IOException {
+    ArchiveProgram(ExternalProgram program, Path scratch, TaskRunner tasks, BooleanSupplier abandon)
+            throws IOException {
         errors = Files.createTempFile(scratch, "errors", "");
-        Process started = builder.redirectError(errors.toFile()).start();
+        RunningProgram started = program.errorsTo(Redirect.to(errors.toFile())).start(LIMIT);
         process = started;
         watch = tasks.every(CHECK_INTERVAL, () -> {
             if (abandon.getAsBoolean()) {
                 abandoned = true;
-                started.toHandle().destroyForcibly();
+                started.kill();
             }
         });
     }
 
     OutputStream input() {
-        return process.getOutputStream();
+        return process.input();
     }
 
     /** Returns the output, which ends with an exception unless the program succeeds. */
     InputStream output() {
         return new CheckedInput(
-                process.getInputStream(),
+                process.output(),
                 count -> {
                     if (count < 0) {
                         awaitSuccess();
@@ -68,7 +76,7 @@ final class ArchiveProgram implements Closeable {
 
     /** Waits for the program's end, and throws its last words if it failed. */
     void awaitSuccess() throws IOException {
-        if (process.onExit().join().exitValue() == 0) {
+        if (process.awaitExit() == 0) {
             return;
         }
         String printed;
@@ -87,7 +95,7 @@ final class ArchiveProgram implements Closeable {
     @Override
     public void close() throws IOException {
         watch.cancel();
-        process.destroyForcibly();
+        process.close();
         Files.deleteIfExists(errors);
     }
 }

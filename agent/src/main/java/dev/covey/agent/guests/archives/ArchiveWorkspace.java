@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.archives;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -22,13 +24,12 @@ record ArchiveWorkspace(Path directory, HostPrograms programs, TaskRunner tasks,
         implements Closeable {
 
     /** Prepares a program, which inherits no variable but the path and proxy settings. */
-    ProcessBuilder command(String debianPackage, List<String> words) throws IOException {
+    ExternalProgram command(String debianPackage, List<String> words) throws IOException {
         List<String> all = new ArrayList<>(words);
         all.set(0, require(debianPackage, words.getFirst()));
-        ProcessBuilder builder = new ProcessBuilder(all);
-        builder.environment().keySet().removeIf(name -> !name.matches("(?i)PATH|SSL_CERT_.*|.*_proxy"));
-        builder.environment().put("TMPDIR", directory.toString());
-        return builder;
+        return ExternalProgram.of(all)
+                .keepVariables(name -> name.matches("(?i)PATH|SSL_CERT_.*|.*_proxy"))
+                .variables(Map.of("TMPDIR", directory.toString()));
     }
 
     /** Returns the path of a program, or says how to install it. */
@@ -39,8 +40,8 @@ record ArchiveWorkspace(Path directory, HostPrograms programs, TaskRunner tasks,
                         "The worker lacks %s. Run 'apt install %s' there.".formatted(program, debianPackage)));
     }
 
-    ArchiveProgram start(ProcessBuilder builder) throws IOException {
-        return new ArchiveProgram(builder, directory, tasks, abandon);
+    ArchiveProgram start(ExternalProgram program) throws IOException {
+        return new ArchiveProgram(program, directory, tasks, abandon);
     }
 
     /** Throws if nobody waits for the result any longer. */

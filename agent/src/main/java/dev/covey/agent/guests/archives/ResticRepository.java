@@ -2,6 +2,7 @@ package dev.covey.agent.guests.archives;
 
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.wire.v1.RepositoryAccess;
 import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
@@ -212,18 +213,17 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
     }
 
     private ArchiveProgram start(String... arguments) throws IOException {
-        ProcessBuilder builder = work.command(
+        ExternalProgram restic = work.command(
                 "restic",
                 Stream.concat(Stream.of("restic"), Stream.of(arguments)).toList());
-        builder.environment()
-                .putAll(Map.of(
-                        "RESTIC_REPOSITORY", access.getLocation(),
-                        "RESTIC_PASSWORD", access.getPassphrase(),
-                        "RESTIC_CACHE_DIR", cache.toString(),
-                        "AWS_DEFAULT_REGION", access.getRegion(),
-                        "AWS_ACCESS_KEY_ID", access.getAccessKey(),
-                        "AWS_SECRET_ACCESS_KEY", access.getSecretKey()));
-        return work.start(builder);
+        restic.variables(Map.of(
+                "RESTIC_REPOSITORY", access.getLocation(),
+                "RESTIC_PASSWORD", access.getPassphrase(),
+                "RESTIC_CACHE_DIR", cache.toString(),
+                "AWS_DEFAULT_REGION", access.getRegion(),
+                "AWS_ACCESS_KEY_ID", access.getAccessKey(),
+                "AWS_SECRET_ACCESS_KEY", access.getSecretKey()));
+        return work.start(restic);
     }
 
     @Override

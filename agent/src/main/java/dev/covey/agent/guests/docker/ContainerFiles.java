@@ -1,9 +1,13 @@
 package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.ProgramResult;
+import dev.covey.runtime.process.RunningProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,7 +71,7 @@ final class ContainerFiles implements AutoCloseable {
                 || !mounts.containsAll(trees.keySet())) {
             throw new IOException("the container has a foreign user namespace, a chroot or a volume behind a link");
         }
-        this.holder = command(process.resolve("root"), List.of("cat")).start();
+        this.holder = command(process.resolve("root"), List.of("cat")).startService();
         trees.put("", Path.of("/proc", String.valueOf(holder.pid()), "cwd"));
     }
 
@@ -82,7 +86,7 @@ final class ContainerFiles implements AutoCloseable {
     }
 
     /** Nothing may be looked up relative to the working directory, whose content is the guest's. */
-    private ProcessBuilder command(Path directory, List<String> words) throws IOException {
+    private ExternalProgram command(Path directory, List<String> words) throws IOException {
         List<String> all = new ArrayList<>(words);
         all.set(
                 0,
@@ -90,10 +94,10 @@ final class ContainerFiles implements AutoCloseable {
                         .orElseThrow(() -> new IOException(words.getFirst() + " is not installed"))
                         .toAbsolutePath()
                         .toString());
-        ProcessBuilder builder =
-                new ProcessBuilder(all).directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().clear();
-        return builder;
+        return ExternalProgram.of(all)
+                .directory(directory)
+                .errorsTo(Redirect.DISCARD)
+                .clearVariables();
     }
 
     /** Returns the directory of a file; empty for the root. */
@@ -117,8 +121,8 @@ final class ContainerFiles implements AutoCloseable {
     /** Writes dirty pages. A later write through a memory mapping then changes the file's stamp again. */
     void flush() throws IOException {
         for (Path directory : trees.values()) {
-            Process sync = command(directory, List.of("sync", "-f", ".")).start();
-            requireSuccess(sync, "sync");
+            ProgramResult sync = command(directory, List.of("sync", "-f", ".")).run(HostPrograms.STORAGE_LIMIT);
+            requireSuccess(sync.exitCode(), "sync");
         }
     }
 
@@ -139,17 +143,15 @@ final class ContainerFiles implements AutoCloseable {
                 .map(other -> "./" + other.substring(prefix.length()).replaceAll("[\\[\\]*?\\\\]", "\\\\$0"))
                 .forEach(pattern -> words.addAll(List.of("-path", pattern, "-prune", "-o")));
         words.addAll(List.of("!", "-type", "s", "-printf", "%i %C@ %y %s %P\\0"));
-        Process find = command(directory, words).start();
-        try (Scanner records = new Scanner(find.getInputStream(), StandardCharsets.UTF_8).useDelimiter("\0")) {
+        try (RunningProgram find = command(directory, words).start(HostPrograms.STORAGE_LIMIT);
+                Scanner records = new Scanner(find.output(), StandardCharsets.UTF_8).useDelimiter("\0")) {
             while (records.hasNext()) {
                 FileState file = parse(prefix, records.next());
                 if (isOwn(file.name()) && mountOf(file.name()).equals(mount)) {
                     sink.accept(file);
                 }
             }
-            return find.onExit().join().exitValue() == 0;
-        } finally {
-            find.destroyForcibly();
+            return find.awaitExit() == 0;
         }
     }
 
@@ -184,27 +186,27 @@ final class ContainerFiles implements AutoCloseable {
                     tree.getValue().stream()
                             .map(name -> "./" + name.substring(Math.min(name.length(), prefix.length())) + "\0")
                             .collect(Collectors.joining()));
-            Process tar = command(
+            RunningProgram tar = command(
                             Objects.requireNonNull(trees.get(tree.getKey())),
                             List.of(("tar --create --file=- --format=posix --blocking-factor=1 --numeric-owner --xattrs"
                                             + " --xattrs-include=security.capability --xattrs-include=user.*"
                                             + " --no-recursion --null --files-from=-")
                                     .split(" ", -1)))
-                    .redirectInput(list.toFile())
-                    .start();
-            try (InputStream content = tar.getInputStream()) {
+                    .inputFrom(list)
+                    .start(HostPrograms.STORAGE_LIMIT);
+            try (tar;
+                    InputStream content = tar.output()) {
                 ContainerRoots.append(content, prefix, List.of(), _ -> {}, to);
                 content.transferTo(OutputStream.nullOutputStream());
-                requireSuccess(tar, "tar");
+                requireSuccess(tar.awaitExit(), "tar");
             } finally {
-                tar.destroyForcibly();
+
                 Files.deleteIfExists(list);
             }
         }
     }
 
-    private static void requireSuccess(Process process, String program) throws IOException {
-        int code = process.onExit().join().exitValue();
+    private static void requireSuccess(int code, String program) throws IOException {
         if (code != 0) {
             throw new IOException("%s exited with code %d".formatted(program, code));
         }

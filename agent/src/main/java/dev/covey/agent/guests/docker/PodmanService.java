@@ -3,9 +3,11 @@ package dev.covey.agent.guests.docker;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.UnconfinedCommand;
 import dev.covey.runtime.process.DetachedCommand;
+import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -112,18 +114,21 @@ final class PodmanService {
                 .anyMatch(line -> line.endsWith(IDLE_TIMEOUT_FLAG + " unix://" + socket));
     }
 
+    /** Returns whether a process is a service that Covey has started. */
+    static boolean isService(ProcessHandle process) {
+        return process.info().commandLine().orElse("").contains(IDLE_TIMEOUT_FLAG + " unix://");
+    }
+
     private Path log() {
         return socket.resolveSibling("podman.log");
     }
 
     private void launch(Path podman) throws IOException {
         Files.deleteIfExists(socket);
-        new ProcessBuilder(command(podman))
-                .redirectErrorStream(true)
-                .redirectOutput(log().toFile())
-                .start()
-                .getOutputStream()
-                .close();
+        ExternalProgram.of(command(podman))
+                .inputFrom(Path.of("/dev/null"))
+                .outputTo(Redirect.to(log().toFile()))
+                .startService();
     }
 
     private List<String> command(Path podman) {
@@ -144,7 +149,8 @@ final class PodmanService {
                     .toList();
         }
         // Forking takes it out of the agent's process tree, which a supervisor may end as a whole.
-        return Stream.concat(Stream.of("setsid", "-f"), DetachedCommand.of("podman", service).stream())
-                .toList();
+        return DetachedCommand.of(
+                "podman",
+                Stream.concat(Stream.of("setsid", "-f"), service.stream()).toList());
     }
 }

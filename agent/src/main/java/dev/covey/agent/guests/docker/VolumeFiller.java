@@ -45,7 +45,8 @@ record VolumeFiller(DockerConnection docker, VolumeMounts mounts, DeclaredVolume
     private boolean collect(String instance, String path, Path complete, Path part) throws IOException {
         var earlier = declared.covering(instance, path);
         if (earlier.isPresent()) {
-            programs.output("tar", "--numeric-owner", "-C", earlier.get().source(), "-cf", complete.toString(), ".");
+            programs.forStorage()
+                    .output("tar", "--numeric-owner", "-C", earlier.get().source(), "-cf", complete.toString(), ".");
         }
         try (InputStream files = earlier.isPresent()
                         ? Files.newInputStream(complete)

@@ -67,8 +67,6 @@ record QemuInstallation(Path program, String version, String accelerator, String
     private static QemuInstallation probe(HostPrograms programs, String accelerator) throws IOException {
         List<JsonNode> answers = programs.pipe(
                         PROBE,
-                        "timeout",
-                        "20",
                         PROGRAM,
                         "-nodefaults",
                         "-machine",

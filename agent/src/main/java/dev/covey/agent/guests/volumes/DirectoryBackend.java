@@ -36,7 +36,7 @@ final class DirectoryBackend implements VolumeBackend {
         this.directory = directory;
         this.btrfs = btrfs;
         this.node = node;
-        this.programs = programs;
+        this.programs = programs.forStorage();
     }
 
     @Override

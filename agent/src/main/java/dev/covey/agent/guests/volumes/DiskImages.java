@@ -45,24 +45,26 @@ record DiskImages(HostPrograms programs) {
         if (layout.equals("qcow2")) {
             // QEMU would read zeros beyond the end of a truncated file. Leaked clusters are
             // harmless.
-            if (!programs.tryRun(
-                    "sh",
-                    "-c",
-                    "qemu-img check -q -f qcow2 \"$0\" 2>/dev/null; case $? in 1 | 2) exit 1 ;;" + " esac",
-                    image.toString())) {
+            if (!programs.forStorage()
+                    .tryRun(
+                            "sh",
+                            "-c",
+                            "qemu-img check -q -f qcow2 \"$0\" 2>/dev/null; case $? in 1 | 2) exit 1 ;;" + " esac",
+                            image.toString())) {
                 throw new IOException("The image is damaged or incomplete. Import it again.");
             }
-            programs.output(
-                    "qemu-img",
-                    "convert",
-                    "-n",
-                    "--target-is-zero",
-                    "-f",
-                    "qcow2",
-                    "-O",
-                    "raw",
-                    image.toString(),
-                    disk.toString());
+            programs.forStorage()
+                    .output(
+                            "qemu-img",
+                            "convert",
+                            "-n",
+                            "--target-is-zero",
+                            "-f",
+                            "qcow2",
+                            "-O",
+                            "raw",
+                            image.toString(),
+                            disk.toString());
         } else {
             DiskFiles.copy(image, disk);
         }

@@ -1,11 +1,16 @@
 package dev.covey.agent.guests.volumes;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.RunningProgram;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,7 +34,7 @@ record IdentityEraser(ConfinedDisk disk, HostPrograms programs) {
     private static final int MAX_INODES = 200_000;
     private static final int MAX_DEPTH = 64;
     private static final int QUOTED_LINES = 4;
-    private static final String TIME_LIMIT = "1h";
+    private static final TimeLimit TIME_LIMIT = TimeLimit.of(Duration.ofHours(1));
 
     /** As deep as {@code var/lib/NAME/NAME/.ssh}. Only directories that are removed are read further. */
     private static final int SEARCH_DEPTH = 5;
@@ -146,15 +151,16 @@ record IdentityEraser(ConfinedDisk disk, HostPrograms programs) {
         Path program = programs.find(words[0])
                 .orElseThrow(() -> new IOException(
                         "The worker lacks %s. Run 'apt install e2fsprogs util-linux' there.".formatted(words[0])));
-        List<String> command = new ArrayList<>(List.of("timeout", "--signal=KILL", TIME_LIMIT, program.toString()));
+        List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(words).subList(1, words.length));
         Path script = Files.write(disk.file().resolveSibling("input"), input);
-        ProcessBuilder builder = new ProcessBuilder(disk.command(command));
-        builder.environment().keySet().retainAll(List.of("PATH"));
-        Process process =
-                builder.redirectInput(script.toFile()).redirectErrorStream(true).start();
+        RunningProgram process = ExternalProgram.of(disk.command(command))
+                .keepVariables("PATH"::equals)
+                .inputFrom(script)
+                .start(TIME_LIMIT);
         Deque<String> last = new ArrayDeque<>();
-        try (BufferedReader lines = process.inputReader(StandardCharsets.ISO_8859_1)) {
+        try (process;
+                var lines = new BufferedReader(new InputStreamReader(process.output(), StandardCharsets.ISO_8859_1))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 output.accept(line);
                 last.add(line.replaceAll("[^ -~]", "?"));
@@ -162,12 +168,12 @@ record IdentityEraser(ConfinedDisk disk, HostPrograms programs) {
                     last.remove();
                 }
             }
-            if (process.onExit().join().exitValue() > highestCode) {
+            if (process.awaitExit() > highestCode) {
                 throw new IOException(
                         "Cannot remove the guest's keys: %s failed: %s".formatted(words[0], String.join(" ", last)));
             }
         } finally {
-            process.destroy();
+
             Files.delete(script);
         }
     }

@@ -45,7 +45,7 @@ final class LvmThinBackend implements VolumeBackend {
         this.group = source.substring(0, source.indexOf('/'));
         this.pool = source.substring(source.indexOf('/') + 1);
         this.prefix = BlockDevices.prefix(node);
-        this.programs = programs;
+        this.programs = programs.forStorage();
     }
 
     @Override

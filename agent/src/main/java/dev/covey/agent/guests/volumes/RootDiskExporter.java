@@ -47,6 +47,6 @@ public record RootDiskExporter(DesiredState desired, VolumeStore store, HostProg
     }
 
     private void convert(Path raw, String format, Path to) throws IOException {
-        programs.output("qemu-img", "convert", "-f", "raw", "-O", format, raw.toString(), to.toString());
+        programs.forStorage().output("qemu-img", "convert", "-f", "raw", "-O", format, raw.toString(), to.toString());
     }
 }

@@ -54,7 +54,7 @@ public final class VolumeMounts implements VolumeUser {
     public VolumeMounts(VolumeStore store, HostPrograms programs, TaskRunner tasks) {
         this.tasks = tasks;
         this.store = store;
-        this.programs = programs;
+        this.programs = programs.forStorage();
     }
 
     /** Returns the directory to bind into a container. It is empty except in {@link #whileMounted}. */

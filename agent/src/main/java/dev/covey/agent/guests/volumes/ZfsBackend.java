@@ -42,7 +42,7 @@ final class ZfsBackend implements VolumeBackend {
         this.dataset = dataset;
         this.parent = dataset + "/" + BlockDevices.prefix(node) + "disks";
         this.prefix = parent + "/";
-        this.programs = programs;
+        this.programs = programs.forStorage();
     }
 
     @Override

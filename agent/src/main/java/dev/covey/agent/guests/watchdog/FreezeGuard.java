@@ -1,6 +1,9 @@
 package dev.covey.agent.guests.watchdog;
 
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.process.DetachedCommand;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.task.Deadline;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.Closeable;
 import java.io.IOException;
@@ -11,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +29,7 @@ public final class FreezeGuard implements Closeable {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
     private static final long HEARTBEAT_MILLIS = 500;
     private static final long EXIT_TIMEOUT_SECONDS = 30;
+    private static final String USUAL_PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
 
     private final Process process;
     private boolean closed;
@@ -50,13 +56,20 @@ public final class FreezeGuard implements Closeable {
                 String.valueOf(MAX_SILENCE.toSeconds()),
                 join(freeze, " && "),
                 join(thaw, "; "));
-        ProcessBuilder builder =
-                new ProcessBuilder(DetachedCommand.of("freeze-guard", command, DetachedCommand.OUTLASTS_SHUTDOWN));
-        builder.environment().merge("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", (own, usual) -> own + ":" + usual);
-        FreezeGuard guard = new FreezeGuard(builder.redirectErrorStream(true).start());
+        String path = Optional.ofNullable(System.getenv("PATH"))
+                .map(own -> own + ":" + USUAL_PATH)
+                .orElse(USUAL_PATH);
+        FreezeGuard guard = new FreezeGuard(
+                ExternalProgram.of(DetachedCommand.of("freeze-guard", command, DetachedCommand.OUTLASTS_SHUTDOWN))
+                        .variables(Map.of("PATH", path))
+                        .startService());
         tasks.executeHeavy(guard::sendHeartbeats);
         List<String> output = new ArrayList<>();
-        try (var lines = guard.process.inputReader(StandardCharsets.UTF_8)) {
+        // Only the command that hangs is killed. The guard then thaws what is frozen already.
+        try (var _ = new Deadline(
+                        HostPrograms.STORAGE_LIMIT.time(),
+                        () -> guard.process.descendants().forEach(ProcessHandle::destroyForcibly));
+                var lines = guard.process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals("frozen")) {
                     return guard;

@@ -2,10 +2,12 @@ package dev.covey.agent.guests.watchdog;
 
 import dev.covey.agent.guests.watchdog.WatchdogFeed.Container;
 import dev.covey.runtime.process.DetachedCommand;
+import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.SingletonTimeouts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -181,11 +183,10 @@ public final class ProcessWatchdog implements SingletonWatchdog {
                         Stream.of("/bin/sh", script.toString(), directory.toString(), home.toString()))
                 .toList();
         LOG.info("starting the singleton watchdog: {}", command);
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        process.getOutputStream().close();
+        ExternalProgram.of(command)
+                .inputFrom(Path.of("/dev/null"))
+                .outputTo(Redirect.DISCARD)
+                .startService();
     }
 
     @Override

@@ -1,28 +1,49 @@
 package dev.covey.agent.platform.host;
 
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.ProgramResult;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * Runs short-lived system tools such as {@code ip}, {@code nft} and {@code wg}.
  *
  * @param path the directories to search, in the format of {@code PATH}
+ * @param limit applies to each command
  */
-public record HostPrograms(String path) {
+public record HostPrograms(String path, TimeLimit limit) {
 
-    private static final int MAX_OUTPUT_BYTES = 8 << 20;
-    private static final long WITHIN_SECONDS = 10;
+    /** These tools take milliseconds, but several seconds on a machine that is starved or emulated. */
+    private static final TimeLimit USUAL_LIMIT = TimeLimit.of(Duration.ofSeconds(30));
+
+    /** One system call, such as an unmount, may have to write gigabytes from the page cache. */
+    public static final TimeLimit STORAGE_LIMIT = TimeLimit.withoutProgress(Duration.ofMinutes(10));
 
     /** System tools are often installed outside the PATH. */
     private static final List<String> SBIN_DIRECTORIES = List.of("/usr/sbin", "/sbin");
+
+    /** Gives each command 30 seconds. */
+    public HostPrograms(String path) {
+        this(path, USUAL_LIMIT);
+    }
+
+    /** Returns the same programs with another time limit. */
+    public HostPrograms within(TimeLimit other) {
+        return new HostPrograms(path, other);
+    }
+
+    /** Returns the same programs for work on disks and for copies, which may run for as long as they make progress. */
+    public HostPrograms forStorage() {
+        return within(STORAGE_LIMIT);
+    }
 
     /** Returns the programs on this process's {@code PATH}. */
     public static HostPrograms system() {
@@ -46,7 +67,7 @@ public record HostPrograms(String path) {
     /**
      * Runs a command to its end and returns its output.
      *
-     * @throws IOException with a message for users, if the program is missing or fails
+     * @throws IOException with a message for users, if the program is missing, fails or passes its time limit
      */
     public String output(String... command) throws IOException {
         return pipe("", command);
@@ -57,8 +78,8 @@ public record HostPrograms(String path) {
         if (find(command[0]).isEmpty()) {
             throw new IOException("The program %s is not installed on this worker.".formatted(command[0]));
         }
-        RunResult result = run(input, command);
-        if (result.code() != 0) {
+        ProgramResult result = run(input, command);
+        if (!result.succeeded()) {
             throw new IOException("%s failed: %s".formatted(command[0], result.text()));
         }
         return result.text();
@@ -67,34 +88,18 @@ public record HostPrograms(String path) {
     /** Runs a command and returns whether it succeeded. */
     public boolean tryRun(String... command) {
         try {
-            return run("", command).code() == 0;
+            return run("", command).succeeded();
         } catch (IOException e) {
             return false;
         }
     }
 
-    private record RunResult(int code, String text) {}
-
-    private RunResult run(String input, String... command) throws IOException {
+    /** Runs a command whose exit code the caller interprets. Throws if it passes its time limit. */
+    public ProgramResult run(String input, String... command) throws IOException {
         List<String> all = new ArrayList<>(List.of(command));
         find(command[0]).ifPresent(program -> all.set(0, program.toString()));
-        Process process = new ProcessBuilder(all).redirectErrorStream(true).start();
-        try (OutputStream to = process.getOutputStream()) {
-            to.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            // The program did not read all input; its output says why.
-        }
-        try {
-            byte[] printed = process.getInputStream().readNBytes(MAX_OUTPUT_BYTES);
-            if (!process.waitFor(WITHIN_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("timed out");
-            }
-            return new RunResult(process.exitValue(), new String(printed, StandardCharsets.UTF_8).strip());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            process.destroyForcibly();
-        }
+        return ExternalProgram.of(all)
+                .input(input.getBytes(StandardCharsets.UTF_8))
+                .run(limit);
     }
 }

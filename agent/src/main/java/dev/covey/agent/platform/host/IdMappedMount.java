@@ -1,12 +1,17 @@
 package dev.covey.agent.platform.host;
 
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.RunningProgram;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,17 +53,17 @@ public final class IdMappedMount {
     /** Takes the mount point. */
     public static void main(String[] arguments) throws IOException {
         // The kernel takes the mapping from a user namespace. This one ends with its process's input.
-        Process holder = new ProcessBuilder("unshare", "--user", "sh", "-c", "echo; read line").start();
-        try (Arena arena = Arena.ofConfined()) {
-            if (holder.getInputStream().read() < 0) {
+        ExternalProgram unshare = ExternalProgram.of("unshare", "--user", "sh", "-c", "echo; read line")
+                .errorsTo(Redirect.DISCARD);
+        try (RunningProgram holder = unshare.start(TimeLimit.of(Duration.ofMinutes(1)));
+                Arena arena = Arena.ofConfined()) {
+            if (holder.output().read() < 0) {
                 throw new IOException("unshare cannot create a user namespace.");
             }
             Path process = Path.of("/proc", String.valueOf(holder.pid()));
             Files.writeString(process.resolve("uid_map"), ContainerIds.MAP);
             Files.writeString(process.resolve("gid_map"), ContainerIds.MAP);
             replace(arguments[0], process.resolve("ns/user"), arena);
-        } finally {
-            holder.destroyForcibly();
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.covey.agent.platform.host;
 
 import dev.covey.runtime.process.DetachedCommand;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
-import java.io.InterruptedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +32,11 @@ public final class UnconfinedCommand {
     private static final int KEPT_CHARACTERS = 500;
     private static final int TIMED_OUT = 124;
 
+    /**
+     * A unit of its own is outside the launcher's process group, so the command's limit is enforced inside the unit.
+     */
+    private static final Duration LAUNCH_MARGIN = Duration.ofSeconds(30);
+
     private UnconfinedCommand() {}
 
     /** Returns whether systemd manages this machine. */
@@ -50,20 +57,17 @@ public final class UnconfinedCommand {
         all.addAll(List.of("timeout", "--verbose", "-k", "10", String.valueOf(limit.toSeconds())));
         all.addAll(command);
         try {
-            int code = new ProcessBuilder(all)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start()
-                    .waitFor();
+            int code = ExternalProgram.of(all)
+                    .outputTo(Redirect.appendTo(log.toFile()))
+                    .run(TimeLimit.of(limit.plus(LAUNCH_MARGIN)))
+                    .exitCode();
             if (code != 0) {
                 String output = KernelFiles.read(log).strip().replaceAll("\\s+", " ");
                 String end = output.substring(Math.max(0, output.length() - KEPT_CHARACTERS));
                 throw new IOException(
                         code == TIMED_OUT || end.isEmpty() ? "It failed or did not end in time. " + end : end);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("It was interrupted.");
+
         } finally {
             Files.deleteIfExists(log);
         }

@@ -2,6 +2,7 @@ package dev.covey.agent.platform.process;
 
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.process.DetachedCommand;
+import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,6 +34,12 @@ public final class ManagedDaemon {
     private static final Duration STOP_POLL = Duration.ofMillis(10);
     private static final long MAX_LOG_BYTES = 1 << 20;
     private static final int MAX_DEPTH = 3;
+
+    /**
+     * A daemon would inherit the node's protection. When memory runs out, it must go before the node and its database.
+     */
+    private static final List<String> ORDINARY_OOM_SCORE =
+            List.of("/bin/sh", "-c", "echo 0 2>/dev/null >/proc/self/oom_score_adj; exec \"$@\"", "sh");
 
     private final String name;
     private final Path directory;
@@ -85,26 +92,27 @@ public final class ManagedDaemon {
      * Starts a process beside those that run already. It may signal them: they share a user.
      *
      * @param environment added to an environment that has only {@code PATH}
+     * @param properties settings of its systemd unit, such as {@code MemoryMax=1G}
      */
-    public Process start(Path program, List<String> arguments, Map<String, String> environment) throws IOException {
+    public Process start(Path program, List<String> arguments, Map<String, String> environment, String... properties)
+            throws IOException {
         SecretFile.ensurePrivateDirectory(runDirectory());
         Files.deleteIfExists(log());
         Path executable = program.toRealPath();
-        List<String> command = new ArrayList<>();
+        List<String> command = new ArrayList<>(ORDINARY_OOM_SCORE);
         if (DaemonSandbox.isAvailable()) {
             command.addAll(new DaemonSandbox(directory, capabilities).prepare(executable));
         }
         command.add(executable.toString());
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(DetachedCommand.of(name, command))
-                .directory(runDirectory().toFile())
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(Redirect.appendTo(log().toFile()));
-        builder.environment().clear();
-        builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
-        builder.environment().putAll(environment);
-        return builder.start();
+        return ExternalProgram.of(DetachedCommand.of(name, command, properties))
+                .directory(runDirectory())
+                .inputFrom(Path.of("/dev/null"))
+                .outputTo(Redirect.appendTo(log().toFile()))
+                .clearVariables()
+                .variables(Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin"))
+                .variables(environment)
+                .startService();
     }
 
     /** Returns the variable for {@link #start} that gives the daemon these device files. */

@@ -1,6 +1,7 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -131,10 +132,8 @@ final class HaproxyProcess {
         Optional<ProcessHandle> serving = serving();
         if (serving.isPresent()) {
             // Java can send only SIGTERM and SIGKILL.
-            new ProcessBuilder("/bin/sh", "-c", "kill -USR1 " + serving.get().pid())
-                    .start()
-                    .onExit()
-                    .join();
+            HostPrograms.system()
+                    .tryRun("/bin/sh", "-c", "kill -USR1 " + serving.get().pid());
         }
     }
 
