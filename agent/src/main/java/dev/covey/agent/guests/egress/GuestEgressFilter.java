@@ -44,6 +44,7 @@ public final class GuestEgressFilter implements StepLoop.Step {
     private final String node;
     private final DesiredState desired;
     private final NftablesTable table;
+    private final HostState host;
     private final GuestForwarding forwarding;
     private final StatusReporter report;
 
@@ -59,6 +60,7 @@ public final class GuestEgressFilter implements StepLoop.Step {
     public GuestEgressFilter(String node, DesiredState desired, HostState host, StatusReporter report) {
         this.node = node;
         this.desired = desired;
+        this.host = host;
         this.table = table(node, host);
         this.forwarding = new GuestForwarding(node, host);
         this.report = report;
@@ -91,10 +93,11 @@ public final class GuestEgressFilter implements StepLoop.Step {
         }
     }
 
-    /** Installs the table before a guest starts. An agent without root cannot, and only warns. */
+    /** Installs and verifies the tables before a guest starts. An agent without root cannot, and only warns. */
     public void beforeStart() throws InstanceException {
         try {
             enforce();
+            host.requireFilters();
         } catch (IOException e) {
             if (HostPrograms.isRoot()) {
                 throw new InstanceException("Cannot filter its traffic on this worker: " + e.getMessage(), e);

@@ -28,4 +28,9 @@ public interface HostResource {
 
     /** Returns a sentence with the command that an administrator runs if {@link #apply} fails. */
     String remedy();
+
+    /** Returns whether it filters packets, so that no guest may start without it. */
+    default boolean isFilter() {
+        return false;
+    }
 }

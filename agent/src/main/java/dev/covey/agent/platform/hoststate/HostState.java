@@ -5,6 +5,8 @@ import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +77,22 @@ public final class HostState implements AutoCloseable {
                 .toList();
     }
 
+    /**
+     * Compares all packet filters with the machine now, and repairs them. Blocks.
+     *
+     * @throws IOException unless all are then known to be in place
+     */
+    public void requireFilters() throws IOException {
+        try {
+            for (ResourceKeeper keeper : keepers) {
+                keeper.requireIfFilter(clock.nanos());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("This worker is shutting down.");
+        }
+    }
+
     /** Each keeper has a task of its own, so a slow repair delays no other. */
     private boolean checkAll() {
         long now = clock.nanos();
@@ -101,8 +119,10 @@ public final class HostState implements AutoCloseable {
     }
 
     synchronized void failed(ResourceKeeper keeper, String problem) {
-        problems.put(keeper, problem);
-        listener.accept(alerts());
+        if (keepers.contains(keeper)) {
+            problems.put(keeper, problem);
+            listener.accept(alerts());
+        }
     }
 
     synchronized void solved(ResourceKeeper keeper) {

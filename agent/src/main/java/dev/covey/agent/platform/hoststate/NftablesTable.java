@@ -1,6 +1,7 @@
 package dev.covey.agent.platform.hoststate;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.runtime.process.ProgramResult;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -96,16 +97,21 @@ public final class NftablesTable {
     /** Returns a table's rules without counters and elements, which change by themselves; empty if it is missing. */
     public static String list(HostPrograms programs, String name) {
         try {
-            return programs.output("nft", "--stateless", "--terse", "list table " + name)
-                    .replaceAll("[ \t]*# count \\d+", "");
+            return rules(programs, name);
         } catch (IOException e) {
             return "";
         }
     }
 
+    /** Like {@link #list}, but throws if nft hangs, which says nothing about the table. */
+    private static String rules(HostPrograms programs, String name) throws IOException {
+        ProgramResult listed = programs.run("", "nft", "--stateless", "--terse", "list table " + name);
+        return listed.succeeded() ? listed.text().replaceAll("[ \t]*# count \\d+", "") : "";
+    }
+
     /** Returns the table's rules, and the elements of those sets that do not change by themselves. */
     private String listWithElements() throws IOException {
-        String rules = list(programs, name);
+        String rules = rules(programs, name);
         return constantSets(rules).isEmpty()
                 ? rules
                 : rules + constantSets(programs.output("nft", "--stateless", "list table " + name));
@@ -148,6 +154,11 @@ public final class NftablesTable {
         public void apply() throws IOException {
             programs.pipe(script.get(), "nft", "-f", "-");
             listing = listWithElements();
+        }
+
+        @Override
+        public boolean isFilter() {
+            return true;
         }
 
         @Override

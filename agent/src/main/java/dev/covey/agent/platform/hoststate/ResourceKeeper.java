@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,9 +26,15 @@ public final class ResourceKeeper {
     /** The masters truncate a longer text, which would lose the remedy at its end. */
     private static final int MAX_PROBLEM_LENGTH = 300;
 
+    /** A check or a change that takes longer has failed. It is shorter than the time limit of a program. */
+    static final Duration OVERDUE = Duration.ofSeconds(20);
+
     private final HostState host;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable HostResource resource;
+
+    /** Since when every check has found the keeper busy, in monotonic nanoseconds. */
+    private volatile OptionalLong busySince = OptionalLong.empty();
 
     /** The change counter at the last comparison, if that found no drift. */
     private OptionalLong intactAt = OptionalLong.empty();
@@ -100,8 +107,10 @@ public final class ResourceKeeper {
 
     void check(long now) {
         if (!lock.tryLock()) {
-            return; // the last check still runs, or the feature is changing the resource
+            noteBusy(now); // the last check still runs, or the feature is changing the resource
+            return;
         }
+        busySince = OptionalLong.empty();
         try {
             HostResource kept = resource;
             if (kept != null && !host.isClosed() && (failures == 0 || now - retryAt >= 0)) {
@@ -112,10 +121,45 @@ public final class ResourceKeeper {
         }
     }
 
+    private void noteBusy(long now) {
+        long since = busySince.orElse(now);
+        busySince = OptionalLong.of(since);
+        HostResource kept = resource;
+        if (kept != null && now - since >= OVERDUE.toNanos() && !isBroken()) {
+            host.failed(
+                    this,
+                    "A check of its rules, routes and limits has not ended in %d s. %s"
+                            .formatted(OVERDUE.toSeconds(), kept.remedy()));
+        }
+    }
+
+    /** See {@link HostState#requireFilters}. */
+    void requireIfFilter(long now) throws IOException, InterruptedException {
+        HostResource known = resource;
+        if (known == null || !known.isFilter()) {
+            return;
+        }
+        if (isBroken() || !lock.tryLock(OVERDUE.toSeconds(), TimeUnit.SECONDS)) {
+            throw new IOException("Its packet filter cannot be verified. " + known.remedy());
+        }
+        try {
+            HostResource kept = resource;
+            if (kept != null) {
+                compareAndRepair(kept, now);
+                if (intactAt.isEmpty()) {
+                    throw new IOException("Its packet filter cannot be restored. " + kept.remedy());
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private void compareAndRepair(HostResource kept, long now) {
         // Read before the comparison, so that a change during it causes another one.
         OptionalLong counter = OptionalLong.of(kept.changeCounter(now));
         if (counter.equals(intactAt)) {
+            host.solved(this);
             return;
         }
         intactAt = OptionalLong.empty();

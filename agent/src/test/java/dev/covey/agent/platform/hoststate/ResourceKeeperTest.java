@@ -10,6 +10,7 @@ import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,8 @@ final class ResourceKeeperTest {
         boolean ineffective;
         int comparisons;
         int applications;
+        CompletableFuture<Boolean> comparing = new CompletableFuture<>();
+        CompletableFuture<Boolean> answer = CompletableFuture.completedFuture(true);
 
         void delete() {
             present = false;
@@ -42,6 +45,8 @@ final class ResourceKeeperTest {
         @Override
         public Optional<String> drift() {
             comparisons++;
+            comparing.complete(true);
+            answer.join();
             return present ? Optional.empty() : Optional.of("It was deleted.");
         }
 
@@ -52,6 +57,11 @@ final class ResourceKeeperTest {
                 throw new IOException(failure);
             }
             present = !ineffective;
+        }
+
+        @Override
+        public boolean isFilter() {
+            return true;
         }
 
         @Override
@@ -161,5 +171,35 @@ final class ResourceKeeperTest {
         check(1);
 
         assertThat(resource.present).isFalse();
+    }
+
+    @Test
+    void aCheckThatIsOverdueHasFailed() throws Exception {
+        keeper.apply(resource);
+        resource.answer = new CompletableFuture<>();
+        Thread hanging = Thread.startVirtualThread(() -> keeper.check(0));
+        resource.comparing.join();
+        check(5);
+        assertThat(causes()).isEmpty();
+        check(6);
+        assertThat(causes()).containsExactly(HostAlert.Cause.DEGRADED);
+        assertThatThrownBy(host::requireFilters).hasMessageContaining("cannot be verified");
+
+        resource.answer.complete(true);
+        hanging.join();
+        assertThat(causes()).isEmpty();
+    }
+
+    @Test
+    void aStartDoesNotRelyOnTheLastCheck() throws IOException {
+        keeper.apply(resource);
+        check(1);
+        resource.delete();
+        host.requireFilters();
+        assertThat(resource.present).isTrue();
+
+        resource.failure = "No.";
+        resource.delete();
+        assertThatThrownBy(host::requireFilters).hasMessageContaining("cannot be restored");
     }
 }
