@@ -28,7 +28,7 @@ public final class GuestForwarding {
 
     private final String node;
     private final HostState host;
-    private final NftablesTable masquerade;
+    private final NftablesTable table;
     private final ResourceKeeper setting;
     private final List<ResourceKeeper> keepers;
 
@@ -36,7 +36,7 @@ public final class GuestForwarding {
     public GuestForwarding(String node, HostState host) {
         this.node = node;
         this.host = host;
-        this.masquerade = new NftablesTable(host, BridgeNames.table(node, "nat"));
+        this.table = new NftablesTable(host, BridgeNames.table(node, "nat"));
         this.setting = host.keeper();
         this.keepers = passages(Set.of()).stream().map(_ -> host.keeper()).toList();
     }
@@ -55,8 +55,8 @@ public final class GuestForwarding {
      * @param guardedPorts published ports that only load balancers can reach, so that no other firewall needs a rule
      */
     public synchronized void enable(Set<Integer> guardedPorts) throws IOException {
+        table.apply(MASQUERADE + TransitFilter.chain());
         setting.apply(new KernelForwarding());
-        masquerade.apply(MASQUERADE);
         List<FirewallPassage> kept = passages(Set.copyOf(guardedPorts));
         for (int i = 0; i < kept.size(); i++) {
             try {
@@ -68,11 +68,16 @@ public final class GuestForwarding {
         }
     }
 
-    /** Removes the rules. Forwarding stays on, because other programs may rely on it by now. */
+    /** Removes the rules. Forwarding stays on only if other programs may rely on it. */
     public synchronized void disable() {
         setting.release();
         keepers.forEach(ResourceKeeper::release);
-        masquerade.delete();
+        try {
+            TransitFilter.restoreKernel();
+        } catch (IOException e) {
+            LOG.warn("cannot turn forwarding off: {}", e.getMessage());
+        }
+        table.delete();
         for (FirewallPassage passage : passages(Set.of())) {
             try {
                 passage.remove();
