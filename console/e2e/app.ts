@@ -2,6 +2,7 @@ import { test as base, expect, type Page } from "@playwright/test";
 import { ACCOUNT, Cluster } from "../simulated/cluster";
 import { SEEDS, type SeedName } from "../simulated/seeds";
 import { recordToasts } from "./toasts";
+import { openSession } from "./session";
 
 export { expect };
 export { choose, dialogOf, row } from "./page";
@@ -45,7 +46,7 @@ export const test = base.extend<Fixtures>({
 
   enter: async ({ page }, give) => {
     await give(async (path) => {
-      expect((await page.request.post("/v1/session", { data: ACCOUNT })).ok()).toBe(true);
+      await openSession(page, ACCOUNT);
       await page.goto(path);
       await expect(page.getByTitle("Changes are shown as they happen.")).toBeVisible();
     });

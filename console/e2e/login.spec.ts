@@ -3,6 +3,7 @@ import { createInterface } from "node:readline";
 import { createHmac } from "node:crypto";
 import { ACCOUNT } from "../simulated/cluster";
 import { dialogOf, expect, test } from "./app";
+import { openSession } from "./session";
 
 test("a wrong password is refused in place, the right one opens the fleet", async ({ page }) => {
   await page.goto("/");
@@ -76,7 +77,7 @@ test("a required second factor is set up at the next login, and asked for afterw
 test("support changes users and nothing else", async ({ page, cluster }) => {
   const account = { name: "sam", password: ACCOUNT.password };
   await cluster.api("POST", "/v1/admins", { ...account, role: "support" });
-  expect((await page.request.post("/v1/session", { data: account })).ok()).toBe(true);
+  await openSession(page, account);
   await page.goto("/clusters/self/routes");
   await expect(page.getByRole("button", { name: "New route" }).first()).toBeDisabled();
   await page.goto("/clusters/self/users");

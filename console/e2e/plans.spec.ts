@@ -1,4 +1,5 @@
 import { choose, dialogOf, expect, row, test } from "./app";
+import { openSession } from "./session";
 
 test("a reseller sells a plan within a quota, and sees nothing else", async ({ page, enter }) => {
   const click = (name: string) => page.getByRole("button", { name, exact: true }).first().click();
@@ -30,7 +31,7 @@ test("a reseller sells a plan within a quota, and sees nothing else", async ({ p
   await page.goto("about:blank");
   const refused: string[] = [];
   page.on("response", (answer) => answer.status() === 403 && refused.push(answer.url()));
-  await page.request.post("/v1/session", { data: account });
+  await openSession(page, account);
   await page.goto("/clusters/self/inbounds");
   await expect(page.getByText("No user yet")).toBeVisible();
   const sell = async (name: string) => {

@@ -1,4 +1,5 @@
 import { dialogOf, expect, test } from "./app";
+import { inSession } from "./session";
 
 test("a user's traffic is charted, and a device is forgotten", async ({ page, enter, cluster }) => {
   await enter("/clusters/self/users?q=chen");
@@ -15,7 +16,9 @@ test("a user's traffic is charted, and a device is forgotten", async ({ page, en
   await dialog.getByRole("button", { name: "Close" }).click();
 
   await cluster.api("PATCH", "users/chen.wei", { deviceLimit: 1 });
-  const links = await (await page.request.get("/v1/clusters/self/users/chen.wei/link")).json();
+  const links = await (
+    await page.request.get("/v1/clusters/self/users/chen.wei/link", await inSession(page))
+  ).json();
   const link = new URL(links.subscriptionUrl).pathname;
   await page.request.get(link, { headers: { "X-HWID": "phone", "X-Device-Model": "Pixel 9" } });
   await open("Devices…");

@@ -4,6 +4,7 @@ import { check } from "../axe";
 import { choose, dialogOf, drag, row, sideways } from "../page";
 import { expectToast, recordToasts } from "../toasts";
 import { cluster } from "./cluster";
+import { inSession } from "../session";
 
 // The tests run in order: each builds on the cluster state that the previous one left.
 test.describe.configure({ mode: "serial" });
@@ -161,9 +162,11 @@ test("a user is created and gets a valid subscription URL", async () => {
 const press = (name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
 
 test("a configuration file is checked, compared and reverted", async () => {
-  const { csrf } = (await (await page.request.get("/v1/session")).json()) as { csrf: string };
+  // A site on another port has the cookie, but not the token.
+  expect((await page.request.get("/v1/session")).status()).toBe(401);
+  const session = await inSession(page);
   const post = (path: string, data: object) =>
-    page.request.post(`/v1/clusters/self/${path}`, { data, headers: { "Covey-Csrf": csrf } });
+    page.request.post(`/v1/clusters/self/${path}`, { data, ...session });
   const [path, text] = ["proxy/web.cfg", "listen web\n  mode http\n  bind :80\n"];
   await expect(
     await post("config-rules", { path, check: "grep -q bind $FILE", onChange: "echo reloaded" }),
@@ -277,7 +280,10 @@ test("a viewer sees everything, and write actions are disabled with a reason", a
   await expect(page.getByRole("button", { name: "New user" })).toHaveAccessibleDescription(
     /viewer/,
   );
-  const refused = await page.request.post("/v1/clusters/self/users", { data: { name: "eve" } });
+  const refused = await page.request.post("/v1/clusters/self/users", {
+    data: { name: "eve" },
+    ...(await inSession(page)),
+  });
   expect(refused.status()).toBe(403);
 });
 
@@ -285,5 +291,7 @@ test("logging out ends access to pages and the API", async () => {
   await logOut(new RegExp(VIEWER.name, "i"));
   await page.goto("/clusters/self/users");
   await expect(page.getByRole("heading", { name: "Log in" })).toBeVisible();
-  expect((await page.request.get("/v1/clusters/self/users")).status()).toBe(401);
+  expect((await page.request.get("/v1/clusters/self/users", await inSession(page))).status()).toBe(
+    401,
+  );
 });

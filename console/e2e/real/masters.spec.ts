@@ -2,6 +2,7 @@ import { type Page, expect, test } from "@playwright/test";
 import { choose, dialogOf, drag } from "../page";
 import { expectToast, recordToasts } from "../toasts";
 import { requireEnv } from "./environment";
+import { inSession } from "../session";
 
 // Two scenarios whose tests run in order and share state. See MastersInBrowserTest.
 const [OFFICE, BRANCH] = [requireEnv("COVEY_URL"), requireEnv("COVEY_BRANCH_URL")];
@@ -173,7 +174,9 @@ test.describe.serial("a linked cluster", () => {
     await finish("Remove the old CA");
     const id = new URL(page.url()).pathname.split("/")[2];
     await expect
-      .poll(async () => (await page.request.get(`/v1/clusters/linked/${id}`)).text())
+      .poll(async () =>
+        (await page.request.get(`/v1/clusters/linked/${id}`, await inSession(page))).text(),
+      )
       .not.toContain(digest?.slice("sha256:".length));
   });
 

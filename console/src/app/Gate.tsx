@@ -72,9 +72,7 @@ export function Gate() {
 
 async function currentSession(): Promise<Session | null> {
   try {
-    const session = await call(apiPath("/v1/session"));
-    setCsrf(session.csrf);
-    return session;
+    return await call(apiPath("/v1/session"));
   } catch (error) {
     if (error instanceof ApiProblem && error.code === "unauthenticated") {
       return null;

@@ -2,6 +2,7 @@ import { format } from "node:util";
 import { createRoot } from "react-dom/client";
 import { test as base, expect, inject, vi } from "vitest";
 import { App } from "~/app/App";
+import { setCsrf } from "~/platform/api/client";
 import { ACCOUNT, Cluster } from "../../simulated/cluster";
 import { SEEDS, type SeedName } from "../../simulated/seeds";
 import { Locator, press } from "./locator";
@@ -87,7 +88,9 @@ export const test = base.extend<Fixtures>({
   enter: async ({ page, network }, give) => {
     await give(async (path) => {
       const headers = { "Content-Type": "application/json" };
-      await network.api("/v1/session", { method: "POST", headers, body: JSON.stringify(ACCOUNT) });
+      const body = JSON.stringify(ACCOUNT);
+      const login = await network.api("/v1/session", { method: "POST", headers, body });
+      setCsrf(((await login.json()) as { csrf: string }).csrf);
       await page.goto(path);
       await expect(page.getByTitle("Changes are shown as they happen.")).toBeVisible();
       // The store publishes the first events after a timer.

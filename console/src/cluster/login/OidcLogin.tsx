@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useNavigate, useSearchParams } from "react-router";
-import { call, newRequestId, sender } from "~/platform/api/client";
+import { call, newRequestId, sender, setCsrf } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
 import { asProblem } from "~/platform/api/problem";
 import { FormProblem } from "~/platform/forms/FormProblem";
@@ -66,6 +66,7 @@ export function OidcReturn() {
   });
   useEffect(() => {
     if (data !== undefined) {
+      setCsrf(data.csrf);
       // Loads the page anew, because it may be one of a linked cluster.
       location.replace(location.origin + (sessionStorage.getItem(ASKED_FOR) ?? "/"));
     }

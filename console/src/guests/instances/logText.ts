@@ -1,3 +1,4 @@
+import { apiHeaders } from "~/platform/api/client";
 import { problemOf, unreachable } from "~/platform/api/problem";
 import { SseParser } from "~/platform/live/sse";
 
@@ -44,7 +45,7 @@ export async function listen(
   signal: AbortSignal,
   onUpdate: (log: LogText) => void,
 ): Promise<void> {
-  const headers = { Accept: "text/event-stream" };
+  const headers = apiHeaders("text/event-stream");
   const response = await fetch(path, { headers, credentials: "same-origin", signal }).catch(() => {
     throw unreachable();
   });

@@ -20,12 +20,13 @@ function respondWith(response: () => Response | Promise<Response>) {
 }
 
 describe("a call", () => {
-  it("sends the session's counterpart and a request id with writes only", async () => {
+  it("sends the session's counterpart always, and a request id with writes only", async () => {
     const asked = respondWith(() => Response.json({}));
     setCsrf("token");
     await call(user);
     await call(user, { method: "PATCH", body: { note: "a" }, ifMatch: 42, requestId: "r" });
-    expect(asked[0]?.init.headers.get("Covey-Csrf")).toBeNull();
+    expect(asked[0]?.init.headers.get("Covey-Csrf")).toBe("token");
+    expect(asked[0]?.init.headers.get("Request-Id")).toBeNull();
     const write = asked[1]?.init.headers;
     expect([write?.get("Covey-Csrf"), write?.get("Request-Id"), write?.get("If-Match")]).toEqual([
       "token",

@@ -1,8 +1,9 @@
+import { readStored, store } from "~/platform/util/useStored";
 import { followReferral } from "./moved";
 import type { AnswerOf, BodyOf, Exact, Method, Path, PathFor, QueryOf } from "./operations";
 import { type ApiPath, apiPath, withQuery } from "./paths";
 import { ApiProblem, problemOf, unreachable } from "./problem";
-import type { Plan } from "~/platform/api/types/shared";
+import type { Plan } from "./types/shared";
 
 interface CallOptions<M = Method, Q = unknown, B = unknown> {
   method?: M;
@@ -22,13 +23,19 @@ interface Observer {
   unauthenticated(): void;
 }
 
-let csrf = "";
+/** Unlike a cookie, local storage is hidden from the other ports of this host name. */
+const CSRF_KEY = "covey.csrf";
 const nobody: Observer = { stale: () => {}, unauthenticated: () => {} };
 let observer: Observer = nobody;
 
-/** The cookie's counterpart, from the session answer; sent with every write. */
+/** Keeps the cookie's counterpart, which only a login returns, for all tabs. */
 export function setCsrf(token: string): void {
-  csrf = token;
+  store(CSRF_KEY, token);
+}
+
+/** Returns the headers that every request to the API needs. */
+export function apiHeaders(accept: string): Headers {
+  return new Headers({ Accept: accept, "Covey-Csrf": readStored(CSRF_KEY) ?? "" });
 }
 
 export function observe(next: Observer | null): void {
@@ -125,6 +132,15 @@ export async function openStream<P extends PathFor<"POST", ReadableStream>>(
   return response.body;
 }
 
+/** Returns an SVG image of the API as a data URL, because an `img` element sends no headers. */
+export async function svgUrl(url: string, signal: AbortSignal): Promise<string> {
+  const response = await send(url, { signal }, "image/svg+xml");
+  if (!response.ok) {
+    throw problemOf(response.status, await bodyOf(response));
+  }
+  return `data:image/svg+xml,${encodeURIComponent(await response.text())}`;
+}
+
 export function staleOf(headers: Headers): number | undefined {
   const text = headers.get("Covey-Stale-Seconds");
   if (text === null) {
@@ -145,9 +161,8 @@ async function send(
   accept = "application/json",
 ): Promise<Response> {
   const method = options.method ?? "GET";
-  const headers = new Headers({ Accept: accept });
+  const headers = apiHeaders(accept);
   if (method !== "GET") {
-    headers.set("Covey-Csrf", csrf);
     headers.set("Request-Id", options.requestId ?? newRequestId());
   }
   if (options.ifMatch !== undefined) {

@@ -1,4 +1,4 @@
-import { staleOf } from "~/platform/api/client";
+import { apiHeaders, staleOf } from "~/platform/api/client";
 import { followReferral } from "~/platform/api/moved";
 import { type ApiProblem, asProblem, problemOf, unreachable } from "~/platform/api/problem";
 import { type SseMessage, SseParser } from "./sse";
@@ -53,7 +53,7 @@ export function openStream(options: StreamOptions): Stream {
   }
 
   async function read(signal: AbortSignal): Promise<void> {
-    const headers = new Headers({ Accept: "text/event-stream" });
+    const headers = apiHeaders("text/event-stream");
     if (lastId !== undefined) {
       headers.set("Last-Event-ID", lastId);
     }

@@ -6,19 +6,18 @@ const unsaved = new Map<string, string>();
 
 /** A preference that this browser remembers. All its readers see a change at once. */
 export function useStored(key: string): [string | null, (value: string) => void] {
-  const value = useSyncExternalStore(subscribe, () => read(key));
-  const set = useCallback(
-    (next: string) => {
-      try {
-        localStorage.setItem(key, next);
-      } catch {
-        unsaved.set(key, next);
-      }
-      listeners.forEach((each) => each());
-    },
-    [key],
-  );
+  const value = useSyncExternalStore(subscribe, () => readStored(key));
+  const set = useCallback((next: string) => store(key, next), [key]);
   return [value, set];
+}
+
+export function store(key: string, value: string): void {
+  try {
+    localStorage.setItem(key, value);
+  } catch {
+    unsaved.set(key, value);
+  }
+  listeners.forEach((each) => each());
 }
 
 function subscribe(listener: () => void): () => void {
@@ -26,7 +25,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-function read(key: string): string | null {
+export function readStored(key: string): string | null {
   try {
     return unsaved.get(key) ?? localStorage.getItem(key);
   } catch {

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { call } from "~/platform/api/client";
+import { call, svgUrl } from "~/platform/api/client";
 import { apiPath, urlOf } from "~/platform/api/paths";
 import { asProblem } from "~/platform/api/problem";
 import type { User, UserLink as Link } from "~/platform/api/types/vpn";
@@ -27,6 +27,12 @@ export default function UserLink(props: { item: User; onClose(): void }) {
   const data = asked.data;
   const single = data?.links[0];
   const text = of === "subscription" ? data?.subscriptionUrl : single?.link;
+  const codeUrl = urlOf(apiPath("users/{user}/qr", item.id), { of, revision: item.revision });
+  const code = useQuery({
+    queryKey: ["qr", codeUrl, text],
+    queryFn: ({ signal }) => svgUrl(codeUrl, signal),
+    enabled: text !== undefined,
+  });
   return (
     <Dialog
       title={`Subscription of ${item.name}`}
@@ -58,7 +64,7 @@ export default function UserLink(props: { item: User; onClose(): void }) {
           {text === undefined ? null : (
             <img
               className={styles["qr"]}
-              src={urlOf(apiPath("users/{user}/qr", item.id), { of, revision: item.revision })}
+              src={code.data}
               alt={`QR code of the ${of} of ${item.name}`}
               width={240}
               height={240}

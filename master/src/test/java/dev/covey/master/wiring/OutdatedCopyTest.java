@@ -97,10 +97,9 @@ final class OutdatedCopyTest {
                 .json()
                 .path("password")
                 .asString();
-        String cookie = active.post("/v1/session", LOGIN.formatted(password))
-                .header("Set-Cookie")
-                .replaceFirst(";.*", "");
-        TestApiClient bea = behind.with("Cookie", cookie);
+        var login = active.post("/v1/session", LOGIN.formatted(password));
+        TestApiClient bea = behind.with("Cookie", login.header("Set-Cookie").replaceFirst(";.*", ""))
+                .with("Covey-Csrf", login.json().path("csrf").asString());
 
         assertThat(List.of(
                         ci.get(USERS),

@@ -10,6 +10,7 @@ import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -25,6 +26,8 @@ import javax.net.ssl.SSLSocket;
 final class DemoGateway {
 
     private static final Pattern COOKIE = Pattern.compile("(?im)^Set-Cookie: ([^;]+)");
+    private static final Pattern CSRF = Pattern.compile("\"csrf\" ?: ?\"([\\w-]+)\"");
+
     private static final int BUFFER_BYTES = 16_384;
 
     private final DemoCluster cluster;
@@ -87,10 +90,13 @@ final class DemoGateway {
             master.setSoTimeout(6 * DemoTraffic.TIMEOUT_MILLIS);
             master.getOutputStream().write(DemoTraffic.ascii(request));
             Matcher cookie = COOKIE.matcher(DemoTraffic.head(master.getInputStream()));
+            Matcher csrf =
+                    CSRF.matcher(new String(master.getInputStream().readNBytes(BUFFER_BYTES), StandardCharsets.UTF_8));
             // If the password was changed, the browser gets the login page.
-            return "HTTP/1.1 303 See Other\r\nLocation: /clusters/self\r\nContent-Length: 0\r\n"
+            String page = handover(csrf.find() ? csrf.group(1) : "");
+            return "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nCache-Control: no-store\r\n"
                     + (cookie.find() ? "Set-Cookie: " + cookie.group(1) + "; HttpOnly; SameSite=Strict\r\n" : "")
-                    + "\r\n";
+                    + "Content-Length: %d\r\n\r\n%s".formatted(page.length(), page);
         }
     }
 
@@ -112,5 +118,11 @@ final class DemoGateway {
         // Otherwise both directions would start a handshake.
         socket.startHandshake();
         return socket;
+    }
+
+    /** Stores the session's second secret where the console's login page would. */
+    private static String handover(String secret) {
+        return "<script>localStorage.setItem('covey.csrf', '%s'); location.replace('/clusters/self')</script>"
+                .formatted(secret);
     }
 }

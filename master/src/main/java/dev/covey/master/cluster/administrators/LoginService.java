@@ -13,6 +13,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AdminSpec;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.net.ClientNetwork;
@@ -108,8 +109,9 @@ public final class LoginService {
         String given = code.filter(text -> !text.isBlank())
                 .orElseThrow(() -> new ProblemException(new Problem.Forbidden(
                         "totp_required", "Enter the code from your authenticator app, or a recovery code.")));
-        // A new password or second factor starts a new count.
-        String account = admin.id() + " " + admin.meta().generation();
+        // Only a new second factor starts a new count. Whoever guesses has the password, and may be able to change it.
+        String account = admin.id() + " "
+                + Sha256Digests.hex(admin.spec().totp().orElseThrow().key().box());
         // Guesses that are sent at the same time must not all pass the throttle.
         synchronized (codeGuesses) {
             codeGuesses.check(account, EVERY_NETWORK);

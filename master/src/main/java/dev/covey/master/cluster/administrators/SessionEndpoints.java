@@ -95,15 +95,16 @@ public final class SessionEndpoints {
     /** Opens a session for an administrator who has proved who they are, and responds with its cookie. */
     ApiResponse open(ApiCall call, Resource<AdminSpec, NoStatus> admin, Optional<AdminSpec.Totp> totp) {
         String cookie = tokens.session();
+        String csrf = tokens.session();
         var result = executor.execute(
                 call,
                 CommandActor.of(admin),
-                new OpenSession(admin, totp, SessionCookies.sessionId(cookie), SessionCookies.csrfHash(cookie)));
+                new OpenSession(admin, totp, SessionCookies.sessionId(cookie), SessionCookies.csrfHash(csrf)));
         if (result.repeated()) {
             throw CommandPreconditions.conflict(
                     "already_done", "This request id was already used to log in. Send a new one.");
         }
-        return CommandExecutor.withWriteHeaders(ApiResponse.json(201, shape(admin, cookie)), call, result)
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(201, shape(admin, csrf)), call, result)
                 .with("Set-Cookie", SessionCookies.set(cookie, OpenSession.LIFE));
     }
 
@@ -111,8 +112,7 @@ public final class SessionEndpoints {
         Optional<Resource<AdminSpec, NoStatus>> admin =
                 admin(call, executor.reader().local());
         if (admin.isPresent()) {
-            return ApiResponse.json(
-                    shape(admin.get(), SessionCookies.value(call.request()).orElseThrow()));
+            return ApiResponse.json(shape(admin.get(), SessionCookies.csrf(call.request())));
         }
         ApiCaller caller = call.caller();
         return ApiResponse.json(new SessionView(
@@ -128,7 +128,7 @@ public final class SessionEndpoints {
 
     private ApiResponse logout(ApiCall call) {
         String cookie = SessionCookies.value(call.request()).orElse("");
-        ApiResponse response = cookie.isEmpty()
+        ApiResponse response = admin(call, executor.reader().local()).isEmpty()
                 ? ApiResponse.empty()
                 : executor.finish(call, new CloseSession(SessionCookies.sessionId(cookie)));
         return response.with("Set-Cookie", SessionCookies.clear());
@@ -149,7 +149,8 @@ public final class SessionEndpoints {
         var result = executor.execute(
                 call, new SetPassword(admin.id(), hash, false, Optional.of(SessionCookies.sessionId(cookie))));
         Resource<AdminSpec, NoStatus> now = executor.reader().local().require(CoreKinds.ADMIN, admin.id());
-        return CommandExecutor.withWriteHeaders(ApiResponse.json(shape(now, cookie)), call, result);
+        return CommandExecutor.withWriteHeaders(
+                ApiResponse.json(shape(now, SessionCookies.csrf(call.request()))), call, result);
     }
 
     /** Returns the owner of the session cookie, which forwarded requests carry too. */
@@ -161,11 +162,11 @@ public final class SessionEndpoints {
                 .filter(admin -> admin.id().equals(call.caller().actor().owner()));
     }
 
-    private SessionView shape(Resource<AdminSpec, NoStatus> admin, String cookie) {
+    private SessionView shape(Resource<AdminSpec, NoStatus> admin, String csrf) {
         return new SessionView(
                 admin.name(),
                 admin.spec().role(),
-                SessionCookies.csrf(cookie),
+                csrf,
                 admin.spec().mustChangePassword(),
                 admin.spec().totp().isPresent(),
                 RequestAuthenticator.mustSetUpTotp(
@@ -223,6 +224,7 @@ public final class SessionEndpoints {
     /**
      * The caller's identity and CSRF token.
      *
+     * @param csrf Every request with the cookie needs it in the header Covey-Csrf. Only a login reveals it.
      * @param totp Whether they have a second factor.
      * @param mustSetUpTotp Whether they must set one up before anything else.
      * @param oidc Whether they log in through OpenID Connect, and so have no password here.

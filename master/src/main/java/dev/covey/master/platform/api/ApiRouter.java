@@ -120,7 +120,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     private ApiResponse page(ApiRequest request) {
         boolean reads = DocumentationSite.isRequested(request)
                 && authenticator
-                        .caller(request, reader.local())
+                        .visitor(request, reader.local())
                         .filter(caller -> caller.session()
                                 .filter(session -> session.mustChangePassword() || session.mustSetUpTotp())
                                 .isEmpty())

@@ -3,8 +3,6 @@ package dev.covey.master.platform.auth;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.model.NoStatus;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
@@ -16,6 +14,7 @@ import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Resources;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies the caller of an API request by token, session cookie or forwarding headers. Thread-safe. */
@@ -36,10 +35,7 @@ public final class RequestAuthenticator {
         this.root = root;
     }
 
-    /**
-     * Returns the caller, or empty if the credentials are not valid in this view. Rejects a write that has a cookie but
-     * no CSRF token.
-     */
+    /** Returns the caller, or empty if the credentials are not valid in this view. A cookie needs its CSRF token. */
     public Optional<ApiCaller> caller(ApiRequest request, Resources resources) {
         Optional<CommandActor> forwarded = ForwardedHeaders.actor(request, resources);
         if (forwarded.isPresent()) {
@@ -48,7 +44,18 @@ public final class RequestAuthenticator {
         Optional<String> authorization = request.header("Authorization");
         return authorization.isPresent()
                 ? bearer(request, authorization.get(), resources)
-                : session(request, resources);
+                : session(
+                        request,
+                        resources,
+                        session -> Sha256Digests.constantTimeEquals(
+                                session.csrfHash(), SessionCookies.csrfHash(SessionCookies.csrf(request))));
+    }
+
+    /**
+     * Like {@link #caller}, but accepts a cookie alone. Only for static pages, which a browser opens without headers.
+     */
+    public Optional<ApiCaller> visitor(ApiRequest request, Resources resources) {
+        return caller(request, resources).or(() -> session(request, resources, _ -> true));
     }
 
     /** Returns whether the request carries credentials, valid or not. */
@@ -123,7 +130,7 @@ public final class RequestAuthenticator {
                         .isPresent();
     }
 
-    private Optional<ApiCaller> session(ApiRequest request, Resources resources) {
+    private Optional<ApiCaller> session(ApiRequest request, Resources resources, Predicate<SessionSpec> proven) {
         Optional<String> cookie = SessionCookies.value(request);
         if (cookie.isEmpty()) {
             return Optional.empty();
@@ -131,9 +138,9 @@ public final class RequestAuthenticator {
         String id = SessionCookies.sessionId(cookie.get());
         return resources
                 .get(CoreKinds.SESSION, id)
-                .filter(s -> isAhead(s.spec().expiresAt()))
+                .filter(s -> isAhead(s.spec().expiresAt()) && proven.test(s.spec()))
                 .flatMap(s -> admin(s, resources))
-                .map(admin -> caller(request, admin, cookie.get(), resources));
+                .map(admin -> caller(admin, cookie.get(), resources));
     }
 
     private static Optional<Resource<AdminSpec, NoStatus>> admin(
@@ -141,16 +148,8 @@ public final class RequestAuthenticator {
         return resources.get(CoreKinds.ADMIN, session.spec().admin());
     }
 
-    private static ApiCaller caller(
-            ApiRequest request, Resource<AdminSpec, NoStatus> admin, String cookie, Resources resources) {
-        String repeated = request.header(SessionCookies.CSRF_HEADER).orElse("");
-        if (!request.method().safe() && !Sha256Digests.constantTimeEquals(SessionCookies.csrf(cookie), repeated)) {
-            throw new ProblemException(new Problem.Forbidden(
-                    "csrf",
-                    "The header "
-                            + SessionCookies.CSRF_HEADER
-                            + " must hold the session's CSRF token. Read it from /v1/session."));
-        }
+    private static ApiCaller caller(Resource<AdminSpec, NoStatus> admin, String cookie, Resources resources) {
+
         var session = new ApiCaller.Session(
                 SessionCookies.sessionId(cookie),
                 admin.id(),

@@ -7,8 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Reads and writes the console's session cookie and its CSRF token. The token is derived from the cookie's value, so it
- * needs no storage and other sites cannot know it.
+ * Reads and writes the two secrets of a console's session. Browsers send the cookie to every port of the host name, and
+ * so to any site that the server hosts. Every API request therefore also needs the CSRF token. Only the login returns
+ * that, and the console keeps it in the storage of its origin.
  */
 public final class SessionCookies {
 
@@ -29,14 +30,14 @@ public final class SessionCookies {
         return BearerTokens.hash(value);
     }
 
-    /** Returns the CSRF token for a cookie value. */
-    public static String csrf(String value) {
-        return Sha256Digests.hex("covey csrf\0" + value);
+    /** Returns the request's CSRF token; empty if it has none. */
+    public static String csrf(ApiRequest request) {
+        return request.header(CSRF_HEADER).orElse("");
     }
 
-    /** Returns the hash of the CSRF token, for storage. */
-    public static String csrfHash(String value) {
-        return BearerTokens.hash(csrf(value));
+    /** Returns a token's hash for storage. It matches no session of 0.1.0, whose token followed from its cookie. */
+    public static String csrfHash(String token) {
+        return Sha256Digests.hex("covey session\0" + token);
     }
 
     /** The header that sets the cookie. */

@@ -4,6 +4,7 @@ import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.platform.auth.SessionCookies;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.model.Problem;
@@ -52,6 +53,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
             "Accept",
             "Content-Type",
             "Cookie",
+            SessionCookies.CSRF_HEADER,
             "If-Match",
             "Last-Event-ID",
             "Covey-Least-Revision",

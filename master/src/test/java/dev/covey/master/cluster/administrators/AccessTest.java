@@ -3,8 +3,12 @@ package dev.covey.master.cluster.administrators;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.TestApiClient;
+import dev.covey.pki.Sha256Digests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +33,8 @@ final class AccessTest {
     }
 
     private TestApiClient browser(TestApiClient.Answer login) {
-        return nobody.with("Cookie", cookie(login));
+        return nobody.with("Cookie", cookie(login))
+                .with("Covey-Csrf", login.json().path("csrf").asString());
     }
 
     private static String cookie(TestApiClient.Answer login) {
@@ -60,24 +65,51 @@ final class AccessTest {
         String csrf = login.json().path("csrf").asString();
         assertThat(browser.get("/v1/session").json().path("csrf").asString()).isEqualTo(csrf);
 
-        TestApiClient.Answer missing = browser.post(USERS, "{\"name\":\"a\"}");
-        assertThat(missing.status()).isEqualTo(403);
-        assertThat(missing.code()).isEqualTo("csrf");
-        TestApiClient writing = browser.with("Covey-Csrf", csrf);
-        assertThat(writing.post(USERS, "{\"name\":\"a\"}").status()).isEqualTo(201);
+        assertThat(browser.post(USERS, "{\"name\":\"a\"}").status()).isEqualTo(201);
         assertThat(root.get("/v1/audit").text()).contains("admin:anna", "user.create");
 
-        assertThat(writing.delete("/v1/session").status()).isEqualTo(204);
+        assertThat(browser.delete("/v1/session").status()).isEqualTo(204);
         assertThat(browser.get("/v1/session").status()).isEqualTo(401);
+    }
+
+    /** A site on another port of the console's host name gets the cookie. */
+    @Test
+    void theCookieAloneOpensNoEndpoint() {
+        TestApiClient.Answer login = login("anna", ApiFixture.PASSWORD);
+        TestApiClient site = nobody.with("Cookie", cookie(login));
+        for (ApiEndpoint endpoint : MasterApi.endpoints(fixture.dependencies())) {
+            String path = endpoint.route()
+                    .template()
+                    .replaceFirst("^/v1/clusters/\\{\\w+}", "/v1/clusters/self")
+                    .replaceAll("\\{\\w+}", "x");
+            if (endpoint.access() != AccessLevel.PUBLIC) {
+                assertThat(site.send(endpoint.route().method().name(), path, Optional.empty())
+                                .status())
+                        .as(path)
+                        .isEqualTo(401);
+            }
+        }
+        String ofAnotherSession =
+                login("anna", ApiFixture.PASSWORD).json().path("csrf").asString();
+        String derived = Sha256Digests.hex("covey csrf\0" + cookie(login).split("=", 2)[1]);
+        for (String token : List.of(ofAnotherSession, derived)) {
+            assertThat(site.with("Covey-Csrf", token).get("/v1/session").status())
+                    .isEqualTo(401);
+        }
+        assertThat(browser(login).get(USERS).status()).isEqualTo(200);
     }
 
     @Test
     void theSessionIsFoundAmongCookiesOfOtherServersOnTheSameHost() {
-        String session = cookie(login("anna", ApiFixture.PASSWORD));
-        assertThat(nobody.with("Cookie", "a=1; " + session).get("/v1/session").status())
+        TestApiClient.Answer login = login("anna", ApiFixture.PASSWORD);
+        String session = cookie(login);
+        assertThat(browser(login)
+                        .with("Cookie", "a=1; " + session)
+                        .get("/v1/session")
+                        .status())
                 .isEqualTo(200);
         // As HTTP/2 splits them: one field each.
-        TestApiClient split = nobody.with("Cookie", "a=1").with("cookie", session);
+        TestApiClient split = browser(login).with("Cookie", "a=1").with("cookie", session);
         assertThat(split.get("/v1/session").status()).isEqualTo(200);
     }
 
@@ -91,8 +123,7 @@ final class AccessTest {
     @Test
     void aViewerCanReadButNotWriteOrSeeSecrets() {
         TestApiClient.Answer login = login("victor", ApiFixture.PASSWORD);
-        TestApiClient viewer =
-                browser(login).with("Covey-Csrf", login.json().path("csrf").asString());
+        TestApiClient viewer = browser(login);
         root.post(USERS, "{\"name\":\"ann\"}");
         assertThat(viewer.get(USERS).status()).isEqualTo(200);
         assertThat(viewer.get("/v1/clusters/self/nodes").status()).isEqualTo(200);
@@ -167,8 +198,7 @@ final class AccessTest {
                 root.post("/v1/admins", "{\"name\":\"ben\",\"role\":\"admin\"}").json();
         TestApiClient.Answer login = login("ben", made.path("password").asString());
         assertThat(login.json().path("mustChangePassword").asBoolean()).isTrue();
-        TestApiClient ben =
-                browser(login).with("Covey-Csrf", login.json().path("csrf").asString());
+        TestApiClient ben = browser(login);
         assertThat(ben.get(USERS).code()).isEqualTo("password_change_required");
         String change = "{\"old\":\"%s\",\"new\":\"%s\"}";
         String old = made.path("password").asString();

@@ -9,6 +9,7 @@ import dev.covey.pki.password.OneTimePasswords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -110,5 +111,24 @@ final class TotpTest {
         JsonNode session = nobody.post("/v1/session", with(with("{}", "name", "anna"), "password", password))
                 .json();
         assertThat(session.path("mustSetUpTotp").asBoolean()).isTrue();
+    }
+
+    @Test
+    void aNewPasswordGivesNoNewGuesses() {
+        TestApiClient browser = browser(login(""));
+        setUp(browser);
+        for (int i = 0; i < 5; i++) {
+            assertThat(login("wrong").status()).isEqualTo(400);
+        }
+        String next = ApiFixture.PASSWORD + " again";
+        assertThat(browser.post("/v1/session:password", Json.text(Map.of("old", ApiFixture.PASSWORD, "new", next)))
+                        .status())
+                .isEqualTo(200);
+
+        // A new count would allow five guesses. The old one allows one after 1 s, 2 s, 4 s and so on.
+        String guess = with(with(body("wrong"), "name", "anna"), "password", next);
+        assertThat(Stream.generate(() -> nobody.post("/v1/session", guess).code())
+                        .limit(5))
+                .contains("too_many_logins");
     }
 }

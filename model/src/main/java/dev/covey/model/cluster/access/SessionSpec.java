@@ -7,6 +7,6 @@ import java.time.Instant;
  * An administrator's console session. Its id is the hash of the session cookie.
  *
  * @param admin id of the administrator
- * @param csrfHash hex SHA-256 of the CSRF token that writes must include
+ * @param csrfHash the hash of the CSRF token that every request must include
  */
 public record SessionSpec(String admin, String csrfHash, Instant expiresAt) implements ResourceSpec {}
