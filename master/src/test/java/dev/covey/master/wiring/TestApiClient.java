@@ -4,6 +4,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -115,6 +116,18 @@ public final class TestApiClient {
         String[] parts = request.split(" ", 3);
         String path = parts[1].startsWith("/") ? parts[1] : ApiEndpoint.SELF + "/" + parts[1];
         return send(parts[0], path, Stream.of(parts).skip(2).findFirst().map(body -> body.replace('\'', '"')));
+    }
+
+    /** Announces a body and sends none. Returns once the server waits for the body, or has answered. */
+    public Socket postWithoutBody(String path) throws IOException {
+        URI server = URI.create(base);
+        StringBuilder head =
+                new StringBuilder("POST %s HTTP/1.1\r\nHost: %s\r\n".formatted(path, server.getAuthority()));
+        headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
+        Socket socket = new Socket(server.getHost(), server.getPort());
+        socket.getOutputStream().write(Json.utf8(head + "Content-Length: 100\r\nExpect: 100-continue\r\n\r\n"));
+        socket.getInputStream().skipNBytes(1);
+        return socket;
     }
 
     /** Opens a stream of events. */

@@ -8,6 +8,7 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.api.RequestSlots;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.StoreSealer;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
@@ -44,7 +46,9 @@ public final class ConfigEndpoints {
     private final CommandExecutor executor;
     private final ConfigContentCipher cipher;
     private final ConfigWriter writer;
-    private final ConfigTransferLimiter uploads = new ConfigTransferLimiter(2);
+
+    /** Only administrators get here, and their requests may queue. */
+    private final RequestSlots uploads = new RequestSlots(2, Integer.MAX_VALUE, ConfigWriter.BUSY);
 
     /**
      * Creates the endpoints.
@@ -96,7 +100,7 @@ public final class ConfigEndpoints {
                 RULES,
                 "Deletes the rule for a path.",
                 EndpointDoc.Payload.NONE,
-                call -> executor.finish(call, new SetConfigRule(path(call), Optional.empty())),
+                call -> executor.finish(call, new SetConfigRule(path(call), Optional.empty(), Set.of())),
                 PATH));
         all.addAll(new NodeConfigEndpoints(executor, writer, cipher).endpoints());
         return all;
@@ -176,7 +180,8 @@ public final class ConfigEndpoints {
                 ? actor.name().substring(LOCAL_ROOT.length())
                 : ForwardedHeaders.origin(call.request(), executor.reader().local())
                         .getHostAddress();
-        try (var _ = uploads.acquire()) {
+        var _ = call.request().body(); // a slow sender must not hold a slot
+        try (var _ = uploads.acquire(actor)) {
             return CommandExecutor.withWriteHeaders(
                     ApiResponse.empty(),
                     call,
@@ -186,7 +191,7 @@ public final class ConfigEndpoints {
 
     private ApiResponse setRule(ApiCall call) {
         var request = call.body(ConfigRuleRequest.class);
-        return executor.finish(call, new SetConfigRule(request.path(), Optional.of(request)));
+        return CommandExecutor.withWriteHeaders(ApiResponse.empty(), call, writer.setRule(call, request));
     }
 
     /**

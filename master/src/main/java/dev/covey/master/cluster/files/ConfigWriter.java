@@ -22,8 +22,10 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Checks and commits changes to configuration files on the active master. Thread-safe; blocks. */
@@ -32,6 +34,9 @@ final class ConfigWriter {
     private static final int MAX_ROUNDS = 3;
     private static final int MAX_APPEND_ROUNDS = 10;
     private static final int APPEND_LOCKS = 16;
+
+    static final Problem BUSY =
+            new Problem.LimitReached("busy", "Too many configuration files are being transferred at once. Try again.");
 
     private final CommandExecutor executor;
     private final ConfigContentCipher cipher;
@@ -107,18 +112,39 @@ final class ConfigWriter {
         byte[] content = request.decodeContent();
         String digest = Sha256Digests.hex(content);
         var upload = new WriteConfigFile.Upload(digest, content.length, cipher.encrypt(digest, content));
+        return withChecks(node, Map.of(digest, content), passed -> {
+            requireWritable();
+            return executor.execute(
+                    call, actor, new WriteConfigFile(request, upload, node, source, capacityBytes(), passed));
+        });
+    }
+
+    /** Sets a rule once its check has accepted the files that exist already. */
+    CommandResult setRule(ApiCall call, ConfigRuleRequest request) {
+        return withChecks(
+                Optional.empty(),
+                Map.of(),
+                passed -> executor.execute(call, new SetConfigRule(request.path(), Optional.of(request), passed)));
+    }
+
+    /**
+     * Repeats a change until it has passed all checks that it asks for.
+     *
+     * @param unsaved the contents that are not stored yet, by digest
+     */
+    private CommandResult withChecks(
+            Optional<NodeSpec> node,
+            Map<String, byte[]> unsaved,
+            Function<Set<WriteConfigFile.Check>, CommandResult> change) {
         Set<WriteConfigFile.Check> passed = new HashSet<>();
         long started = clock.nanos();
         for (int round = 0; round < MAX_ROUNDS; round++) {
-            requireWritable();
             try {
-                return executor.execute(
-                        call,
-                        actor,
-                        new WriteConfigFile(request, upload, node, source, capacityBytes(), Set.copyOf(passed)));
+                return change.apply(Set.copyOf(passed));
             } catch (WriteConfigFile.ChecksRequired required) {
                 required.checks.forEach((check, file) -> {
-                    byte[] candidate = file.digest().equals(digest) ? content : cipher.read(required.tree, file);
+                    byte[] candidate = Objects.requireNonNullElseGet(
+                            unsaved.get(file.digest()), () -> cipher.read(required.tree, file));
                     requireSuccess(
                             check,
                             run(

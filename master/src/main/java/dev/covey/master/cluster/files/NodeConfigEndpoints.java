@@ -6,6 +6,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.api.RequestSlots;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandResult;
@@ -40,8 +41,8 @@ final class NodeConfigEndpoints {
     private final CommandExecutor executor;
     private final ConfigWriter writer;
     private final ConfigContentCipher cipher;
-    private final ConfigTransferLimiter uploads = new ConfigTransferLimiter(4);
-    private final ConfigTransferLimiter downloads = new ConfigTransferLimiter(8);
+    private final RequestSlots uploads = new RequestSlots(4, 2, ConfigWriter.BUSY);
+    private final RequestSlots downloads = new RequestSlots(8, 2, ConfigWriter.BUSY);
 
     NodeConfigEndpoints(CommandExecutor executor, ConfigWriter writer, ConfigContentCipher cipher) {
         this.executor = executor;

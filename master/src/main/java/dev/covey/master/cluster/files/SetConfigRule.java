@@ -11,9 +11,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Replaces the rule for a path, or deletes it if the request is empty. */
-record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implements Command {
+/**
+ * Replaces the rule for a path, or deletes it if the request is empty. A worker may have written files before the rule
+ * came, and the rule's command would run on them. So they must pass its check first.
+ *
+ * @param passed the checks that have accepted those files so far
+ */
+record SetConfigRule(String path, Optional<ConfigRuleRequest> request, Set<WriteConfigFile.Check> passed)
+        implements Command {
     @Override
     public Kind kind() {
         return CoreKinds.CLUSTER;
@@ -33,8 +40,12 @@ record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implement
         if (!rules.removeIf(rule -> rule.path().equals(path)) && request.isEmpty()) {
             throw ConfigTree.missing("rule for '" + path + "'");
         }
-        request.ifPresent(
-                wanted -> rules.add(wanted.toRule(transaction.version()).mapNodes(name -> selector(resources, name))));
+        request.ifPresent(wanted -> {
+            ConfigRule rule = wanted.toRule(transaction.version()).mapNodes(name -> selector(resources, name));
+            WriteConfigFile.requireChecks(
+                    tree, new ConfigPolicy(List.of(rule)), tree.entries(path).toList(), passed);
+            rules.add(rule);
+        });
         FieldChecks.maxCount("rules", rules.size(), ConfigPolicy.MAX_RULES);
         rules.sort(Comparator.comparing(ConfigRule::path));
         return CommandPlan.of(

@@ -11,6 +11,7 @@ import dev.covey.model.files.ConfigWriteRequest;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -85,8 +86,19 @@ record WriteConfigFile(
         new ConfigEditor(tree, transaction, request, author, node.isEmpty()).apply(upload.digest(), upload.sizeBytes());
         transaction.requireSpace(capacityBytes);
 
+        requireChecks(tree, policy, transaction.newFiles(), passed);
+
+        TransactionBuilder builder = transaction.finish();
+        if (request.content().isPresent() && tree.view().get(upload.row().key()).isEmpty()) {
+            builder.put(upload.row());
+        }
+        return CommandPlan.of(builder, context.resources().needOwnCluster().key(), request.path());
+    }
+
+    /** Throws {@link ChecksRequired} unless the files have passed all checks of a policy. */
+    static void requireChecks(ConfigTree tree, ConfigPolicy policy, Collection<ConfigEntry> files, Set<Check> passed) {
         Map<Check, ConfigEntry> checks = new LinkedHashMap<>();
-        for (ConfigEntry file : transaction.newFiles()) {
+        for (ConfigEntry file : files) {
             policy.validators(file)
                     .forEach(validator -> checks.put(new Check(validator.script(), file.path(), file.digest()), file));
         }
@@ -94,11 +106,5 @@ record WriteConfigFile(
         if (!checks.isEmpty()) {
             throw new ChecksRequired(tree, checks);
         }
-
-        TransactionBuilder builder = transaction.finish();
-        if (request.content().isPresent() && tree.view().get(upload.row().key()).isEmpty()) {
-            builder.put(upload.row());
-        }
-        return CommandPlan.of(builder, context.resources().needOwnCluster().key(), request.path());
     }
 }

@@ -3,13 +3,14 @@ package dev.covey.master.cluster.watch;
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
 import dev.covey.master.platform.api.EventStreamSource;
 import dev.covey.master.platform.api.LiveState;
+import dev.covey.master.platform.api.RequestSlots;
 import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.store.Store;
@@ -19,19 +20,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
 
 /** Opens watch streams for API clients and limits how many are open at once. Thread-safe. */
 public final class WatchStreams implements EventStreamSource {
 
-    private static final int MAX_STREAMS = 1000;
+    private static final int MAX_STREAMS = 1200;
+    private static final int MAX_PER_CALLER = 1000;
 
     private final Store store;
     private final StoreReader reader;
     private final LiveState live;
     private final LinkedClusterCache linkedClusters;
     private final Clock clock;
-    private final Semaphore slots = new Semaphore(MAX_STREAMS);
+    private final RequestSlots slots = new RequestSlots(
+            MAX_STREAMS,
+            MAX_PER_CALLER,
+            new Problem.LimitReached("too_many_streams", "The limit of open event streams is reached. Close some."));
     private final List<WatchRule> rules;
 
     /** Creates a factory of streams that watch the given store. */
@@ -52,16 +56,11 @@ public final class WatchStreams implements EventStreamSource {
 
     /** Returns a streaming response that closes when the client disconnects or loses authorization. */
     @Override
-    public ApiResponse open(EventStreamSource.Options options) {
-        if (!slots.tryAcquire()) {
-            throw new ProblemException(new Problem.LimitReached(
-                    "too_many_streams", "The limit of " + MAX_STREAMS + " open event streams is reached. Close some."));
-        }
+    public ApiResponse open(CommandActor caller, EventStreamSource.Options options) {
+        RequestSlots.Permit permit = slots.acquire(caller);
         return ApiResponse.stream(SseWriter.TYPE, out -> {
-            try {
+            try (permit) {
                 new WatchStream(store, reader, live, linkedClusters, clock, options, new SseWriter(out)).run(rules);
-            } finally {
-                slots.release();
             }
         });
     }

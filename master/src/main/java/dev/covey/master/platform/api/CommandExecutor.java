@@ -75,7 +75,23 @@ public final class CommandExecutor {
             var preview = dryRun(call, actor, context -> CommandPreview.of(command, context));
             throw new DryRunEnd(PlanView.of(preview, live));
         }
-        return await(call, commands.run(actor, call.idempotencyKey(), command, call.confirmsDataLoss()));
+        CommandResult result =
+                await(call, commands.run(actor, call.idempotencyKey(), command, call.confirmsDataLoss()));
+        if (result.repeated()) {
+            result.subject().ifPresent(subject -> requireVisible(actor, subject));
+        }
+        return result;
+    }
+
+    /** A repeated request is not planned again, and its resource may have gone to another owner since. */
+    private void requireVisible(CommandActor actor, Key subject) {
+        boolean hidden = reader.local()
+                .getIfReadable(subject.kind().type(), subject.id())
+                .filter(resource -> !actor.sees(resource))
+                .isPresent();
+        if (hidden) {
+            throw new ProblemException(new Problem.NotFound(subject.kind(), subject.id()));
+        }
     }
 
     /** Waits for a stage to complete. A timeout is reported as an unknown outcome. */

@@ -1,5 +1,6 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -21,5 +22,5 @@ public interface EventStreamSource {
             Set<Kind> kinds, Predicate<Resource<?, ?>> scope, boolean metrics, boolean prefixed, OptionalLong after) {}
 
     /** Returns a response that streams until the client disconnects or loses access. */
-    ApiResponse open(Options options);
+    ApiResponse open(CommandActor caller, Options options);
 }

@@ -90,8 +90,10 @@ public final class ListHandler {
         if (call.request().method() == RequestMethod.HEAD) {
             return ApiResponse.of(200, SseWriter.TYPE, new byte[0]); // the stream would never close
         }
-        return streams.open(new EventStreamSource.Options(
-                kinds, scope.and(call.caller().actor()::sees), metrics, prefixed, after(call)));
+        return streams.open(
+                call.caller().actor(),
+                new EventStreamSource.Options(
+                        kinds, scope.and(call.caller().actor()::sees), metrics, prefixed, after(call)));
     }
 
     private static OptionalLong after(ApiCall call) {

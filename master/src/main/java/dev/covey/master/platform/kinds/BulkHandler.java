@@ -6,6 +6,7 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListFilter;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.api.RequestSlots;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -49,12 +49,18 @@ final class BulkHandler {
     /** No write begins later, so that the answer arrives within the 20 s that a forwarding master waits. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(12);
 
+    private static final Problem BUSY = new Problem.Unavailable(
+            "Other bulk requests are running. Nothing was done. Try again.", Duration.ofSeconds(2));
+
     private final CommandExecutor executor;
     private final CommandRunner commands;
     private final Clock clock;
 
-    /** Bounds the memory that parsed requests take. */
-    private final Semaphore running = new Semaphore(2);
+    /** Bounds the memory that bodies take. A client that is slow to send holds only one of these. */
+    private final RequestSlots receiving = new RequestSlots(16, 4, BUSY);
+
+    /** Bounds the far greater memory that parsed requests take. */
+    private final RequestSlots running = new RequestSlots(3, 2, BUSY);
 
     BulkHandler(CommandExecutor executor, CommandRunner commands, Clock clock) {
         this.executor = executor;
@@ -81,15 +87,12 @@ final class BulkHandler {
     }
 
     ApiResponse handle(ResourceKind<?, ?> kind, ApiCall call) {
-        if (!running.tryAcquire()) {
-            throw new ProblemException(new Problem.Unavailable(
-                    "Other bulk requests are running. Nothing was done. Try again.", Duration.ofSeconds(2)));
-        }
-        try {
-            return ApiResponse.json(BulkResultView.of(new Run(kind, call).all()))
-                    .with(ApiCall.REQUEST_ID, call.requestId());
-        } finally {
-            running.release();
+        try (var _ = receiving.acquire(call.caller().actor())) {
+            var _ = call.request().body();
+            try (var _ = running.acquire(call.caller().actor())) {
+                return ApiResponse.json(BulkResultView.of(new Run(kind, call).all()))
+                        .with(ApiCall.REQUEST_ID, call.requestId());
+            }
         }
     }
 

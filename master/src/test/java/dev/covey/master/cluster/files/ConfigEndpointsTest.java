@@ -153,6 +153,20 @@ final class ConfigEndpointsTest {
     }
 
     @Test
+    void aNewRuleChecksTheFilesThatExistBeforeItsCommandCanRun() {
+        put("app/planted.cfg", "bad");
+        put("app/notes", "bad");
+        put("apple.cfg", "bad");
+        String rule = "POST config-rules {'path':'app','suffix':'.cfg','check':'grep good $FILE','onChange':'true'}";
+
+        assertThat(root.send(rule).text()).contains("check_failed", "app/planted.cfg");
+        assertThat(tree().policy().rules()).isEmpty();
+
+        put("app/planted.cfg", "good");
+        assertThat(root.send(rule).status()).isEqualTo(204);
+    }
+
+    @Test
     void badRequestsChangeNothing() {
         String unknownNode = "{\"path\":\"a\",\"onChange\":\"true\",\"nodes\":[\"typo\"]}";
         assertThat(List.of("", "/a", "a/", "a//b", "../a", "a/./b", "a\nb"))

@@ -21,9 +21,12 @@ import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -299,5 +302,37 @@ final class ResellersTest {
                 .isEqualTo(200);
         assertThat(rita.delete(USERS + "/u").status()).isEqualTo(204);
         assertThat(root.delete(SELF + "/plans/trial").code()).isEqualTo("in_use");
+    }
+
+    @Test
+    void aRepeatedRequestShowsNoUserWhoHasGoneToAnotherOwner() {
+        List<String> requests =
+                List.of("POST users {'name':'sold'}", "PATCH users/sold {'note':'a'}", "POST users/sold:revoke {}");
+        Function<String, Integer> send = request -> rita.with("Request-Id", "id" + requests.indexOf(request))
+                .send(request)
+                .status();
+        assertThat(requests.stream().map(send)).containsExactly(201, 200, 200);
+        assertThat(requests.stream().map(send)).containsExactly(201, 200, 200);
+
+        assertThat(root.send("PATCH users/sold {'owner':'rob'}").status()).isEqualTo(200);
+
+        assertThat(requests.stream().map(send)).containsOnly(404);
+    }
+
+    @Test
+    void unfinishedBulkBodiesDelayOnlyTheirSender() throws IOException {
+        String bulk = "POST users:bulk {'action':'create','items':[{'name':'a'}]}";
+        List<Socket> unfinished = new ArrayList<>();
+        try {
+            for (int i = 0; i < 20; i++) {
+                unfinished.add(rita.postWithoutBody(USERS + ":bulk"));
+            }
+            assertThat(rita.send(bulk).status()).isEqualTo(503);
+            assertThat(rob.send(bulk).status()).isEqualTo(200);
+        } finally {
+            for (Socket each : unfinished) {
+                each.close();
+            }
+        }
     }
 }
