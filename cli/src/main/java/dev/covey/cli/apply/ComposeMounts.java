@@ -2,8 +2,6 @@ package dev.covey.cli.apply;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.output.CellFormatter;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -138,20 +136,11 @@ final class ComposeMounts {
     private Optional<String> file(String source, ComposeValue at) {
         Path directory = project.path("");
         Optional<Path> file = at.attempt(() -> project.path(source))
-                .filter(path -> !source.startsWith("/") && isFileIn(directory, path));
+                .filter(path -> !source.startsWith("/") && project.mayMount(path));
         at.require(
                 file.isPresent(),
-                "names the host path '%s'. Use a named volume, or a text file in the project's directory."
+                "names the host path '%s'. Use a named volume, or a text file in the project's directory. A relative path outside it needs --read."
                         .formatted(CellFormatter.quoted(source)));
         return file.map(path -> directory.relativize(path).toString());
-    }
-
-    /** A link in a cloned project must not hand one of the user's own files to its image. */
-    private static boolean isFileIn(Path directory, Path file) {
-        try {
-            return Files.isRegularFile(file) && file.toRealPath().startsWith(directory.toRealPath());
-        } catch (IOException e) {
-            return false;
-        }
     }
 }

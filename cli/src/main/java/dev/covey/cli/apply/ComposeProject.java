@@ -66,8 +66,10 @@ final class ComposeProject {
         this.inventory = inventory;
         this.external = external;
         ComposeVariables variables = new ComposeVariables(environment);
-        if (Files.exists(file.resolveSibling(".env"))) {
-            variables.load(file.resolveSibling(".env"));
+        Path defaults = file.resolveSibling(".env");
+        // Python projects often have a directory of this name.
+        if (Files.isRegularFile(defaults)) {
+            variables.load(defaults, variablesText(defaults));
         }
         this.root = ComposeValue.root(document, variables, errors)
                 .allowing("version", "name", "services", "volumes", "networks", "secrets", "configs");
@@ -186,6 +188,16 @@ final class ComposeProject {
     /** Returns the absolute form of a path in the file. */
     Path path(String relative) {
         return file.toAbsolutePath().resolveSibling(relative).normalize();
+    }
+
+    /** Returns the text of a file with variables. */
+    String variablesText(Path variables) {
+        return external.files().read(file, variables, ComposeVariables.MAX_LENGTH);
+    }
+
+    /** Returns whether a path leads to a regular file that this project may read. */
+    boolean mayMount(Path source) {
+        return Files.isRegularFile(source) && external.files().mayRead(file, source);
     }
 
     /** Returns a text for a manifest, hidden if a variable has gone into it. */

@@ -278,7 +278,7 @@ final class ComposeService {
                     && entry.allowing("path", "required").get("required").text().equals("false");
             entry.attempt(() -> project.path(entry.orEntry("path").text()))
                     .filter(file -> !optional || Files.exists(file))
-                    .flatMap(file -> entry.attempt(() -> variables.read(file)))
+                    .flatMap(file -> entry.attempt(() -> variables.parse(file, project.variablesText(file))))
                     .ifPresent(all::putAll);
         }
         // A name without a value takes that of the command's own environment, if there is one.

@@ -2,7 +2,6 @@ package dev.covey.cli.apply;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.TextFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +23,7 @@ final class ComposeVariables {
     private static final Pattern LINE = Pattern.compile(
             "\\s++|#.*+|(?:export\\h++)?(?<name>[\\w.-]++)\\h*+(?:[=:](?:\\h*+'(?<single>(?:[^'\\\\]++|\\\\'?)*+)'|\\h*+\"(?<double>(?:[^\"\\\\]++|\\\\[\\s\\S])*+)\"|(?!\\h*+['\"])(?<bare>.*+))|$)",
             Pattern.MULTILINE);
-    private static final int MAX_LENGTH = 64 << 10;
+    static final int MAX_LENGTH = 64 << 10;
     private static final int MAX_DEPTH = 16;
 
     private final Map<String, String> values;
@@ -35,8 +34,8 @@ final class ComposeVariables {
     }
 
     /** Adds the variables of a file, such as {@code .env}. Those that are set already take precedence. */
-    void load(Path file) {
-        read(file).forEach(values::putIfAbsent);
+    void load(Path file, String text) {
+        parse(file, text).forEach(values::putIfAbsent);
     }
 
     Optional<String> get(String name) {
@@ -49,8 +48,7 @@ final class ComposeVariables {
     }
 
     /** Returns the variables of a file, whose values may refer to earlier ones. */
-    Map<String, String> read(Path file) {
-        String text = TextFile.read(file, MAX_LENGTH);
+    Map<String, String> parse(Path file, String text) {
         ComposeVariables known = new ComposeVariables(values);
         Map<String, String> found = new LinkedHashMap<>();
         Matcher line = LINE.matcher(text);

@@ -5,9 +5,6 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.json.Json;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -38,11 +35,17 @@ final class ExternalValues {
     static final int MIN_REDACTED_LENGTH = 4;
 
     private final Map<String, String> environment;
+    private final ProjectFiles files;
     private final Set<String> read =
             new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
-    ExternalValues(Map<String, String> environment) {
+    ExternalValues(Map<String, String> environment, ProjectFiles files) {
+        this.files = files;
         this.environment = new HashMap<>(environment);
+    }
+
+    ProjectFiles files() {
+        return files;
     }
 
     /** Returns how a generated manifest refers to a text that must stay out of plans and messages. */
@@ -110,13 +113,11 @@ final class ExternalValues {
         return value;
     }
 
-    private static String file(Path manifest, String name) {
-        try (InputStream in = Files.newInputStream(manifest.resolveSibling(name))) {
-            return TextFile.withoutLoneLineBreak(TextFile.decode(in, MAX_BYTES));
-        } catch (IOException | InvalidPathException e) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "'%s' is not a readable text file of at most 256 KiB.".formatted(CellFormatter.quoted(name)));
+    private String file(Path manifest, String name) {
+        try {
+            return TextFile.withoutLoneLineBreak(files.read(manifest, manifest.resolveSibling(name), MAX_BYTES));
+        } catch (InvalidPathException e) {
+            throw new CliException(ExitCode.USAGE, "'%s' is not a path.".formatted(CellFormatter.quoted(name)));
         }
     }
 }

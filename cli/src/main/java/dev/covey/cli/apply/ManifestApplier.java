@@ -55,7 +55,7 @@ public final class ManifestApplier {
     public ManifestApplier(ManifestReader files, ApiClient client, OutputPrinter output, ApplyOptions options) {
         this.inventory = new ClusterInventory(client);
         this.output = output;
-        this.external = new ExternalValues(options.environment());
+        this.external = new ExternalValues(options.environment(), files.projectFiles());
         ManifestErrors errors = new ManifestErrors();
 
         for (ManifestReader.YamlDocument document : translated(files, options, errors)) {
@@ -100,6 +100,7 @@ public final class ManifestApplier {
     public void printPlan() {
         if (!output.isMachineReadable()) {
             output.lines(ApplyReport.diff(changes));
+            external.files().readOutside().forEach(file -> output.value("! Reads a file outside the project: " + file));
         }
         List<ObjectNode> all = changes.stream()
                 .map(change -> ApplyReport.json(change, Optional.empty()))
@@ -231,6 +232,9 @@ public final class ManifestApplier {
     private void finish(List<ObjectNode> all, List<PlannedChange> counted, boolean planned) {
         ObjectNode answer = Json.object().put("plan", planned);
         answer.putArray("changes").addAll(all);
+        external.files()
+                .readOutside()
+                .forEach(file -> answer.withArrayProperty("outsideFiles").add(file));
         output.done(answer, ApplyReport.summary(counted, planned));
     }
 }

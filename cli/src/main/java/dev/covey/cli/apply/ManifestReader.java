@@ -43,21 +43,29 @@ public final class ManifestReader {
     private static final int MAX_ALIASES = 1000;
 
     private final List<YamlDocument> documents = new ArrayList<>();
+    private final ProjectFiles projectFiles;
 
     /**
      * Reads files, the YAML files of directories, and for {@code -} the given stream.
      *
+     * @param allowed the files and directories outside their own that the documents may name
      * @throws CliException if a file is unreadable or is not YAML, or if there is no document at all
      */
-    public ManifestReader(List<Path> sources, InputStream standardInput) {
+    public ManifestReader(List<Path> sources, List<Path> allowed, InputStream standardInput) {
+        projectFiles = new ProjectFiles(allowed);
         for (Path source : sources) {
             for (Path file : files(source)) {
-                parse(file, text(file, standardInput));
+                // The user has named a source, but not the entries of a directory.
+                parse(file, file.equals(source) ? text(file, standardInput) : projectFiles.read(file, file, MAX_BYTES));
             }
         }
         if (documents.isEmpty()) {
             throw usage("The input has no YAML document.");
         }
+    }
+
+    ProjectFiles projectFiles() {
+        return projectFiles;
     }
 
     List<YamlDocument> documents() {

@@ -9,6 +9,7 @@ import dev.covey.model.json.Json;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import tools.jackson.databind.JsonNode;
@@ -78,7 +79,8 @@ public final class SettingOptions {
     public ObjectNode body(CommandSpec command, GlobalOptions global) {
         ObjectNode body = Json.object();
         for (Option option : options) {
-            Object value = command.findOption(option.name()).getValue();
+            Object value = Objects.requireNonNull(command.optionsMap().get(option.name()))
+                    .getValue();
             if (value != null) {
                 put(body, option, value, global);
             }

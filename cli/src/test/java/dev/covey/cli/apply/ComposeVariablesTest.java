@@ -33,7 +33,7 @@ final class ComposeVariablesTest {
     void aLineIsRead(String line, String value, @TempDir Path directory) throws IOException {
         Path file =
                 Files.writeString(directory.resolve(".env"), "# a comment\r\nFIRST=1\r\n\r\n" + line + "\r\nSET\r\n");
-        assertThat(new ComposeVariables(Map.of("SET", "x", "EMPTY", "")).read(file))
+        assertThat(new ComposeVariables(Map.of("SET", "x", "EMPTY", "")).parse(file, Files.readString(file)))
                 .isEqualTo(Map.of("FIRST", "1", "V", value, "SET", "x"));
     }
 
@@ -41,7 +41,7 @@ final class ComposeVariablesTest {
     @ValueSource(strings = {"V=hush$NO", "V=${hush", "V='hush", "hush hush", "V=${1hush}"})
     void aMistakeIsReportedWithoutTheValue(String line, @TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve(".env"), line);
-        assertThatThrownBy(() -> new ComposeVariables(Map.of()).read(file))
+        assertThatThrownBy(() -> new ComposeVariables(Map.of()).parse(file, Files.readString(file)))
                 .isInstanceOf(CliException.class)
                 .hasMessageNotContaining("hush");
     }

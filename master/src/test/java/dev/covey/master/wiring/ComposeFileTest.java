@@ -2,9 +2,12 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -136,6 +139,43 @@ final class ComposeFileTest {
                 .containsSubsequence("'lab-dns'", "hostPorts", "5300", "5300", "7001", "7002", "'lab-git'", "2222")
                 .contains("udp", "6002")
                 .doesNotContain("3999");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            link | services: {a: {image: a, env_file: link}}
+            link | services: {a: {image: a, env_file: ../private}}
+            .env | services: {a: {image: a}}
+            link | services: {a: {image: a, x-covey: {userData: {fromFile: link}}}}
+            link | services: {a: {image: a, volumes: ["./link:/a"]}}
+            link | {services: {a: {image: a, secrets: [s]}}, secrets: {s: {file: link}}}
+            link | {kind: secret, name: s, value: {fromFile: link}}
+            """)
+    void aFileOutsideTheProjectNeedsConsentAndIsListed(String link, String yaml, @TempDir Path directory)
+            throws IOException {
+        Path outside = Files.writeString(directory.resolve("private"), "KEY=hush-hush\n")
+                .toRealPath();
+        Path project = Files.createDirectory(directory.resolve("cloned"));
+        Files.createSymbolicLink(project.resolve(link), outside);
+        String file = Files.writeString(project.resolve("compose.yaml"), yaml).toString();
+        try (var cluster = new ApplyCommandTest.LocalCluster(directory)) {
+            assertThat(cluster.covey("apply", "--yes", "-f", file).err())
+                    .contains("the project's directory")
+                    .doesNotContain("hush");
+            assertThat(cluster.covey("apply", "--plan", "-f", file, "--read", outside.toString())
+                            .succeeded())
+                    .contains("outside the project: " + outside);
+        }
+    }
+
+    @Test
+    void aDirectoryNamedLikeTheVariablesIsIgnoredAndAPipeIsRefused(@TempDir Path directory) throws IOException {
+        Files.createDirectory(directory.resolve(".env"));
+        ExternalProgram.of("mkfifo", "pipe").directory(directory).run(TimeLimit.of(Duration.ofMinutes(1)));
+
+        assertThat(plan(directory, "services: {a: {image: a, env_file: pipe}}").err())
+                .contains("pipe' is not a readable text file")
+                .doesNotContain("/.env");
     }
 
     private static ApplyCommandTest.Ended plan(Path directory, String yaml) throws IOException {

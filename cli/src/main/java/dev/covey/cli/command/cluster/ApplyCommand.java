@@ -37,6 +37,12 @@ public final class ApplyCommand implements Runnable {
             description = "A file, a directory of .yaml and .yml files, or - for standard input. Repeatable.")
     List<Path> files = new ArrayList<>();
 
+    @Option(
+            names = "--read",
+            paramLabel = "PATH",
+            description = "Let the files read this file or directory outside their own directory. Repeatable.")
+    List<Path> readable = new ArrayList<>();
+
     @Option(names = "--plan", description = "Show the differences and change nothing.")
     boolean plan;
 
@@ -74,7 +80,7 @@ public final class ApplyCommand implements Runnable {
     public void run() {
         Duration maxWait = ApiRequests.parseDuration(timeout);
         ManifestApplier applier = new ManifestApplier(
-                new ManifestReader(files, System.in),
+                new ManifestReader(files, readable, System.in),
                 options.client(),
                 options.output(),
                 new ManifestApplier.ApplyOptions(prune, resend, System.getenv(), ApiRequests::size));

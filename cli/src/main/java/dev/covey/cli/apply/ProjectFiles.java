@@ -1,0 +1,86 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.TextFile;
+import dev.covey.cli.output.CellFormatter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Opens every file that a manifest or a Compose file names. A cloned project must not hand the user's own files to its
+ * containers. So a file must lie in the directory of the manifest after all links are followed, unless the user has
+ * allowed it. For one thread.
+ */
+final class ProjectFiles {
+    private final List<Path> allowed;
+    private final SortedSet<String> readOutside = new TreeSet<>();
+
+    /** Takes the files and directories of {@code --read}. */
+    ProjectFiles(List<Path> allowed) {
+        this.allowed = allowed.stream().flatMap(path -> real(path).stream()).toList();
+    }
+
+    private static Optional<Path> real(Path path) {
+        try {
+            return Optional.of(path.toRealPath());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isInProject(Path manifest, Path real) {
+        return real(manifest.toAbsolutePath().resolveSibling("."))
+                .filter(real::startsWith)
+                .isPresent();
+    }
+
+    /** Returns whether a file exists and a manifest may read it. */
+    boolean mayRead(Path manifest, Path file) {
+        return real(file)
+                .filter(real -> isInProject(manifest, real) || allowed.stream().anyMatch(real::startsWith))
+                .isPresent();
+    }
+
+    /**
+     * Returns the text of a file for a manifest.
+     *
+     * @throws CliException if the manifest may not read it, or if it is no text of at most {@code maxBytes}
+     */
+    String read(Path manifest, Path file, int maxBytes) {
+        String name = CellFormatter.quoted(file.toString());
+        try {
+            Path real = file.toRealPath();
+            String shown = CellFormatter.safe(real.toString());
+            if (!mayRead(manifest, real)) {
+                throw new CliException(
+                        ExitCode.USAGE,
+                        "'%s' is the file %s, outside the project's directory. If the project may have that file, allow it with --read."
+                                .formatted(name, shown));
+            }
+            if (!isInProject(manifest, real)) {
+                readOutside.add(shown);
+            } else if (!Files.isRegularFile(real)) {
+                throw new IOException("a pipe would block, and a device is no file of the project");
+            }
+            try (InputStream in = Files.newInputStream(real)) {
+                return TextFile.decode(in, maxBytes);
+            }
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "'%s' is not a readable text file of at most %d KiB.".formatted(name, maxBytes >> 10));
+        }
+    }
+
+    /** Returns the real paths of the files outside their projects that were read so far. */
+    List<String> readOutside() {
+        return List.copyOf(readOutside);
+    }
+}
