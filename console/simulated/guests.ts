@@ -10,6 +10,13 @@ export class Guests {
     await this.control("equip", { id: idOf(node), accelerator });
   }
 
+  /** Lets the workers pull images, because a simulated master reaches no registry. */
+  async trustWorkers(): Promise<void> {
+    const { items } = await this.cluster.api<{ items: { id: string }[] }>("GET", "nodes");
+    const labels = { "image-pulls": "trusted" };
+    await Promise.all(items.map(({ id }) => this.cluster.api("PATCH", `nodes/${id}`, { labels })));
+  }
+
   /** Lets a virtual machine switch itself off. */
   async shutDown(instance: string): Promise<void> {
     await this.control("shut-down", { id: await this.id(`instances/${instance}`) });

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { type Page, choose, dialogOf, expect, testWith } from "~/test/app";
-import { Guests } from "~/lated/guests";
+import { Guests } from "../../../simulated/guests";
 
 const test = testWith("elastic");
 const SHOP = "/elastic/shop";
@@ -38,6 +38,7 @@ test("an elastic cluster is created with a network, a bastion and a scaling metr
 });
 
 test("an image is deployed from a registry, and rolled back", async ({ page, enter, cluster }) => {
+  await new Guests(cluster).trustWorkers();
   await enter(`${SHOP}?tab=versions`);
   await open(page, "New image…");
   await page.getByRole("switch", { name: "Pull from a registry" }).click();

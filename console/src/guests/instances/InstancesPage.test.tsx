@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { choose, dialogOf, expect, testWith } from "~/test/app";
-import { Guests } from "~/lated/guests";
+import { Guests } from "../../../simulated/guests";
 
 const test = testWith("noGuests");
 
@@ -115,7 +115,9 @@ test("an instance gets a secret, which is then changed and cannot be deleted", a
 test("an image is pulled, a flavor is created, and an instance uses both", async ({
   page,
   enter,
+  cluster,
 }) => {
+  await new Guests(cluster).trustWorkers();
   await enter("/clusters/self/secrets");
   await page.getByRole("button", { name: "New secret" }).click();
   await page.getByLabel("Name").fill("registry");

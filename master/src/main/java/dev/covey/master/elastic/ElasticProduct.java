@@ -120,7 +120,8 @@ public record ElasticProduct() implements Product {
         StartElasticWorker.Writer line =
                 (resources, id, string, secret) -> join.line(resources, join.text(resources, id, string, secret));
         var rollout = new RolloutJob(jobs.broker(), jobs.clock(), TaskRunner::pause);
-        var pull = new ImagePullJob(new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images()), jobs.seals()::open);
+        var pull = new ImagePullJob(
+                new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images()), jobs.seals()::open, jobs.clock());
         return List.of(
                 rollout,
                 new DeployJob(pull, rollout, jobs.steps(), jobs.seals()),

@@ -138,7 +138,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
         var images = new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images());
         List<OperationJob> all = new ArrayList<>(List.of(
                 new SnapshotJob(images, TaskRunner::pause),
-                new ImagePullJob(images, jobs.seals()::open),
+                new ImagePullJob(images, jobs.seals()::open, jobs.clock()),
                 new ImageDownloadJob(jobs.steps(), jobs.images(), jobs.credentials(), jobs.clock()),
                 new PoolJob(jobs.broker(), jobs.steps()),
                 new MigrationJob(jobs.broker(), jobs.steps(), jobs.clock(), TaskRunner::pause)));

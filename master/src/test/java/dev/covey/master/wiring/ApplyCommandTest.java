@@ -116,7 +116,16 @@ final class ApplyCommandTest {
             seed.create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
             seed.create("debian", new ImageSpec("b".repeat(64), 1, ImageSpec.Layout.QCOW2, true));
             var room = new ObservedNode.Capacity(
-                    8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty(), Optional.empty());
+                    8000,
+                    1L << 35,
+                    1L << 40,
+                    true,
+                    true,
+                    true,
+                    "",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
             var observed = new ObservedNode("1", List.of(), Optional.of(room));
             seed.commit(new TransactionBuilder(fixture.store.view())
                     .put(ObservedNode.row(ApiFixture.NODE), Json.bytes(observed)));
@@ -480,7 +489,7 @@ final class ApplyCommandTest {
         Path file = Path.of(file("{kind: user, name: ben, note: {fromEnv: NOTE}}"));
         PrintWriter ignored = new PrintWriter(new StringWriter());
         var applier = new ManifestApplier(
-                new ManifestReader(List.of(Path.of("-")), Files.newInputStream(file)),
+                new ManifestReader(List.of(Path.of("-")), List.of(), Files.newInputStream(file)),
                 cluster.client(),
                 new OutputPrinter(OutputFormat.TABLE, ignored, ignored),
                 new ManifestApplier.ApplyOptions(false, false, Map.of("NOTE", "mine"), Long::parseLong));

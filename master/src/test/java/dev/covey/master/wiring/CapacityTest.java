@@ -105,8 +105,8 @@ final class CapacityTest {
     private TestApiClient.Answer promote(String node, long heapBytes) {
         seed.node(node, NodeRole.WORKER)
                 .status(CoreKinds.NODE, node, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
-        var capacity =
-                new ObservedNode.Capacity(1, 1, 1, false, false, false, "", Optional.empty(), Optional.of(heapBytes));
+        var capacity = new ObservedNode.Capacity(
+                1, 1, 1, false, false, false, "", Optional.empty(), Optional.of(heapBytes), Optional.empty());
         commit(new ObservedNode("", List.of(), Optional.of(capacity)).put(node));
         return root.post(SELF + "/masters", "{\"node\":\"%s\"}".formatted(node));
     }

@@ -38,7 +38,7 @@ final class GuestCluster implements AutoCloseable {
 
     void addWorker(String node) {
         var room = new ObservedNode.Capacity(
-                8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty(), Optional.empty());
+                8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty(), Optional.empty(), Optional.empty());
         seed.node(node, NodeRole.WORKER)
                 .status(CoreKinds.NODE, node, new NodeStatus(NodeStatus.State.READY, now(), "", "1", List.of()));
         put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(room)));

@@ -91,7 +91,7 @@ final class ServedGuests implements AutoCloseable {
                 broker,
                 commands,
                 new BlobStore(Path.of("target", "images", IdGenerator.secure().id())));
-        var pull = new ImagePullJob(images, ScriptCommandParser.SEALS::open);
+        var pull = new ImagePullJob(images, ScriptCommandParser.SEALS::open, Clock.system());
         var rollout = new RolloutJob(broker, clock, pause);
         List<OperationJob> jobs = new ArrayList<>(List.of(
                 new SnapshotJob(images, pause),

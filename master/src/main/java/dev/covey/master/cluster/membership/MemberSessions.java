@@ -174,7 +174,8 @@ public final class MemberSessions implements DispatchFeature {
                                         machines.getCpuModel(),
                                         machines.getUefi(),
                                         machines.getBridgesList())),
-                        Optional.of(said.getHeapBytes()).filter(heap -> heap > 0)))
+                        Optional.of(said.getHeapBytes()).filter(heap -> heap > 0),
+                        Optional.of(said.getArchitecture()).filter(name -> name.matches("amd64|arm64"))))
                 : Optional.empty();
     }
 }

@@ -50,6 +50,7 @@ public record ObservedNode(
      * @param tunnelKey WireGuard public key, base64; empty if tunnels are unavailable
      * @param machines absent if it cannot run virtual machines
      * @param heapBytes the most heap that its JVM uses; absent if the agent does not report it
+     * @param architecture as images name it, such as {@code amd64}; absent if the agent does not report it
      */
     public record Capacity(
             int cpuMillis,
@@ -60,7 +61,8 @@ public record ObservedNode(
             boolean balancer,
             String tunnelKey,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Machines> machines,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> heapBytes) {
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> heapBytes,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> architecture) {
 
         private static final String KEY = "[A-Za-z0-9+/]{43}=";
 

@@ -1,5 +1,7 @@
 package dev.covey.master.guests.images;
 
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.scheduler.CandidateNode;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.Scheduler;
 import dev.covey.master.guests.scheduler.WorkerInventory;
@@ -14,30 +16,48 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec.Placement;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.Pull;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Pulls an image from a registry through one worker, so that all workers run the same copy. */
-public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) implements OperationJob {
+/**
+ * Pulls an image from a registry once, so that all workers run the same copy. The active master does it itself if it
+ * can. Otherwise a worker's engine does, and that worker is either trusted or its result is verified (decision 117).
+ */
+public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Clock clock) implements OperationJob {
 
     private static final String PULL = "Pull the image from the registry";
 
     /** Bounds the request. A layer that is not listed is sent again, but still stored once. */
     private static final int MAX_KNOWN = 2_000;
+
+    /** The label with which an administrator lets a worker get logins and resolve tags. Only they can label nodes. */
+    private static final Map.Entry<String, String> TRUSTED = Map.entry("image-pulls", "trusted");
+
+    /**
+     * Like {@link #TRUSTED}, and the master leaves every pull to that worker, as for its mirror or its signature
+     * policy.
+     */
+    private static final Map.Entry<String, String> ALWAYS = Map.entry(TRUSTED.getKey(), "always");
 
     @Override
     public String type() {
@@ -74,12 +94,137 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
                 .ifPresent(why -> {
                     throw failed("Cannot pull from that registry: " + why + ".");
                 });
-        String node = receiver.steps().once(context, "worker", () -> worker(context.resources(), asked));
+        List<String> workers = workers(context.resources(), asked);
+        List<String> appointed = context.resources().list(CoreKinds.NODE).stream()
+                .filter(node -> hasLabel(node, ALWAYS))
+                .map(Resource::id)
+                .toList();
+        if (asked.node().isEmpty() && !appointed.isEmpty()) {
+            return pullThroughWorker(
+                    context,
+                    asked,
+                    workers.stream().filter(appointed::contains).toList(),
+                    "No worker with the label %s is available. ".formatted(ALWAYS));
+        }
+        Optional<String> architecture = architecture(context.resources(), workers.getFirst());
+        if (!asked.node().isEmpty() || architecture.isEmpty()) {
+            return pullThroughWorker(context, asked, workers, "");
+        }
+        ImageReference reference = new ImageReference(asked.reference());
+        Pull.Builder login = login(context.resources(), asked);
+        RegistryClient registry;
+        ImageManifest manifest;
+        try {
+            registry = new RegistryClient(
+                    reference,
+                    asked.login().isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(login.getUser() + ":" + login.getPassword()),
+                    OutboundPolicy.of(asked.role(), context.resources()));
+            manifest = ImageManifest.resolve(reference, architecture.get(), registry::document);
+            if (!RegistryDownload.canUnpack(manifest)) {
+                throw new IOException("its layers have another compression than gzip");
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            // An engine may know a mirror, a proxy or a private authority.
+            return pullThroughWorker(
+                    context,
+                    asked,
+                    workers,
+                    "The master cannot pull %s: %s. ".formatted(asked.reference(), e.getMessage()));
+        }
+        return download(context, asked, registry, manifest);
+    }
+
+    private String download(JobContext context, ImagePull asked, RegistryClient registry, ImageManifest manifest)
+            throws InterruptedException {
+        // A run of the previous leader term may still be cleaning up its own files.
+        try (var download =
+                new RegistryDownload(receiver.images(), "pull-%s-%d-".formatted(context.operation(), clock.nanos()))) {
+            List<ImageBlob> layers = download.fetch(manifest, registry, context::step);
+            context.stage(ImageReceiver.STAGE);
+            var image = register(
+                    context,
+                    asked,
+                    image(asked, manifest.digest(), Json.utf8(manifest.configuration()).length, layers));
+            requireMatch(manifest, image);
+            long received = download.newBytes();
+            download.adopt();
+            return finish(context, asked, image, received);
+        } catch (IOException e) {
+            throw failed("Cannot pull %s: %s.".formatted(asked.reference(), e.getMessage()));
+        }
+    }
+
+    /** An earlier pull may have registered the same configuration with other layers. */
+    private static void requireMatch(ImageManifest manifest, Resource<ImageSpec, NoStatus> image) {
+        if (!manifest.describes(image.spec())) {
+            throw failed("Image '%s' has other layers than its manifest. Delete it, and pull again."
+                    .formatted(image.name()));
+        }
+    }
+
+    /** Returns the manifest of a reference with a digest, and throws unless a worker's image matches it. */
+    private static Optional<ImageManifest> verify(
+            Resources resources, String node, ImagePull asked, Content content, ImageSpec image) {
+        ImageReference reference = new ImageReference(asked.reference());
+        var worker = resources.require(CoreKinds.NODE, node);
+        if (reference.digest().isEmpty() || worker.spec().master()) {
+            return Optional.empty();
+        }
+        try {
+            ImageManifest manifest = ImageManifest.resolve(
+                    reference,
+                    architecture(resources, node).orElse("amd64"),
+                    ImageManifest.among(content.getDocumentsList()));
+            if (!manifest.describes(image)) {
+                throw new IOException("it has sent another image");
+            }
+            return Optional.of(manifest);
+        } catch (IOException e) {
+            throw failed(
+                    "Worker '%s' has not proved the digest of %s: %s. With Docker it cannot; let the master reach the registry then."
+                            .formatted(worker.name(), asked.reference(), e.getMessage()));
+        }
+    }
+
+    private static Optional<String> architecture(Resources resources, String node) {
+        return ObservedNode.of(resources.view(), node).capacity().flatMap(ObservedNode.Capacity::architecture);
+    }
+
+    private static boolean hasLabel(Resource<?, ?> node, Map.Entry<String, String> label) {
+        return label.getValue().equals(node.meta().labels().get(label.getKey()));
+    }
+
+    private static boolean mayPull(Resource<NodeSpec, NodeStatus> node, ImagePull asked) {
+        return node.spec().master()
+                || hasLabel(node, TRUSTED)
+                || hasLabel(node, ALWAYS)
+                || (asked.login().isEmpty()
+                        && new ImageReference(asked.reference()).digest().isPresent());
+    }
+
+    /** The text {@code obstacle} says why the master does not pull, and precedes a refusal. */
+    private String pullThroughWorker(JobContext context, ImagePull asked, List<String> workers, String obstacle)
+            throws InterruptedException, IOException {
+        String node = receiver.steps()
+                .once(
+                        context,
+                        "worker",
+                        () -> workers.stream()
+                                .filter(id -> mayPull(context.resources().require(CoreKinds.NODE, id), asked))
+                                .findFirst()
+                                .orElseThrow(() -> failed(obstacle
+                                        + "A worker gets a login or resolves a tag only after 'covey node update NAME --label %s'."
+                                                .formatted(TRUSTED))));
         var request = NodeRequest.newBuilder().setPull(request(context.resources(), asked));
         try (JobRequest worker = receiver.broker().start(context, "image", node, request)) {
             Content content = worker.next().getContent();
             context.stage(ImageReceiver.STAGE);
-            var image = register(context, asked, content);
+            ImageSpec offered = describe(context.resources(), asked, content);
+            Optional<ImageManifest> manifest = verify(context.resources(), node, asked, content, offered);
+            var image = register(context, asked, offered);
+            manifest.ifPresent(expected -> requireMatch(expected, image));
             long received = 0;
             // A resumed job may have them all, and the worker may have dropped them.
             boolean lacksFiles = !hasAllFiles(image.spec());
@@ -90,27 +235,32 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
                 received += file.getLength();
             }
             worker.awaitEnd();
-            if (!hasAllFiles(image.spec())) {
-                throw failed("The active master lacks a layer of the image. Pull it again.");
-            }
-            context.step();
-            receiver.steps()
-                    .run(
-                            context,
-                            "tag",
-                            new TagImage(
-                                    image.id(),
-                                    asked,
-                                    ImageConfiguration.read(receiver.images()
-                                            .find(image.spec().digest())
-                                            .orElseThrow())));
-            context.log("%s is image %.12s; %d KiB of it were new."
-                    .formatted(asked.reference(), content.getDigest(), Math.ceilDiv(received, 1024)));
-            return image.id();
+            return finish(context, asked, image, received);
         }
     }
 
-    private Pull.Builder request(Resources resources, ImagePull asked) {
+    private String finish(JobContext context, ImagePull asked, Resource<ImageSpec, NoStatus> image, long received)
+            throws InterruptedException, IOException {
+        if (!hasAllFiles(image.spec())) {
+            throw failed("The active master lacks a layer of the image. Pull it again.");
+        }
+        context.step();
+        receiver.steps()
+                .run(
+                        context,
+                        "tag",
+                        new TagImage(
+                                image.id(),
+                                asked,
+                                ImageConfiguration.read(receiver.images()
+                                        .find(image.spec().digest())
+                                        .orElseThrow())));
+        context.log("%s is image %.12s; %d KiB of it were new."
+                .formatted(asked.reference(), image.spec().digest(), Math.ceilDiv(received, 1024)));
+        return image.id();
+    }
+
+    private Pull.Builder login(Resources resources, ImagePull asked) {
         Pull.Builder pull = Pull.newBuilder().setReference(asked.reference());
         if (!asked.login().isEmpty()) {
             var login = resources.require(GuestKinds.SECRET, asked.login());
@@ -118,6 +268,11 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
                     .setPassword(
                             unsealer.open(login.key().specRow(), login.spec().value()));
         }
+        return pull;
+    }
+
+    private Pull.Builder request(Resources resources, ImagePull asked) {
+        Pull.Builder pull = login(resources, asked);
         intactImages(resources)
                 .sorted(Comparator.comparing(image -> !asked.isRelatedTo(image)))
                 .flatMap(image -> image.blobs().stream())
@@ -143,9 +298,8 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
     }
 
     /** Creates the image unless it exists. Masters keep only the files that an image lists. */
-    private Resource<ImageSpec, NoStatus> register(JobContext context, ImagePull asked, Content content)
+    private Resource<ImageSpec, NoStatus> register(JobContext context, ImagePull asked, ImageSpec image)
             throws InterruptedException {
-        ImageSpec image = describe(context.resources(), asked, content);
         String digest = image.digest();
         var create = new KindCommand(
                 GuestKinds.IMAGE,
@@ -172,17 +326,16 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
             layers = known.layers();
             bytes = known.bytes();
         }
-        return new ImageSpec(
-                content.getDigest(),
-                bytes,
-                ImageSpec.Layout.LAYERS,
-                false,
-                Optional.empty(),
-                Optional.of(asked.result(layers)));
+        return image(asked, content.getDigest(), bytes, layers);
     }
 
-    /** Prefers a worker that runs an earlier version, because its engine need not download the shared layers. */
-    private static String worker(Resources resources, ImagePull asked) {
+    private static ImageSpec image(ImagePull asked, String digest, long bytes, List<ImageBlob> layers) {
+        return new ImageSpec(
+                digest, bytes, ImageSpec.Layout.LAYERS, false, Optional.empty(), Optional.of(asked.result(layers)));
+    }
+
+    /** Returns at least one. Those that run an earlier version come first: their engines have the shared layers. */
+    private static List<String> workers(Resources resources, ImagePull asked) {
         Scheduler scheduler = new WorkerInventory(resources, _ -> false).scheduler();
         Stream<String> experienced = resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .filter(instance -> asked.node().isEmpty()
@@ -195,12 +348,17 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
                 .map(InstanceStatus::node)
                 .distinct()
                 .sorted();
-        return Stream.concat(experienced, Stream.of(asked.node()))
+        Stream<String> others = asked.node().isEmpty() ? resources.view().ids(CoreKinds.NODE).stream() : Stream.empty();
+        List<String> workers = Stream.of(experienced, Stream.of(asked.node()), others)
+                .flatMap(nodes -> nodes)
                 .flatMap(node -> scheduler.place(engineOn(node)).stream())
-                .findFirst()
-                .orElseThrow(() ->
-                        new ProblemException(new Problem.Failed("no_worker", scheduler.why(engineOn(asked.node())))))
-                .id();
+                .map(CandidateNode::id)
+                .distinct()
+                .toList();
+        if (workers.isEmpty()) {
+            throw new ProblemException(new Problem.Failed("no_worker", scheduler.why(engineOn(asked.node()))));
+        }
+        return workers;
     }
 
     private static ResourceRequirements engineOn(String node) {

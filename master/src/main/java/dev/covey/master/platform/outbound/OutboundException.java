@@ -15,7 +15,8 @@ public final class OutboundException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    OutboundException(String clause) {
+    /** Takes the reason as a clause that names no URL. */
+    public OutboundException(String clause) {
         super(clause);
     }
 

@@ -100,6 +100,11 @@ public final class OutboundPolicy {
                 "cannot name a link-local, multicast or unspecified address, or a cloud's metadata service.");
     }
 
+    /** Returns the policy for a place that this host has named, as in a redirect. Blocks. */
+    public OutboundPolicy referredBy(String host) throws IOException {
+        return resolve(host).stream().anyMatch(SpecialNetworks::isPublic) ? internetOnly() : this;
+    }
+
     /** Returns a copy that allows only the internet, for the places to which a server on the internet refers. */
     OutboundPolicy internetOnly() {
         return new OutboundPolicy(allowed.and(SpecialNetworks::isPublic), " by a redirect");

@@ -3,6 +3,7 @@ package dev.covey.master.platform.outbound;
 import dev.covey.runtime.task.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.util.Optional;
@@ -51,6 +52,12 @@ public final class OutboundResponse implements AutoCloseable {
         } catch (IOException e) {
             throw describe(e, deadline);
         }
+    }
+
+    /** Returns the body as a stream, which ends with this response. */
+    public InputStream body() throws IOException {
+        HttpEntity body = response.getEntity();
+        return body == null ? InputStream.nullInputStream() : body.getContent();
     }
 
     /** Copies the body, and fails if it has more than so many bytes. */

@@ -123,8 +123,8 @@ class ClusterControllerTest {
     }
 
     private void heap(String node, long bytes) {
-        var capacity =
-                new ObservedNode.Capacity(1, 1, 1, false, false, false, "", Optional.empty(), Optional.of(bytes));
+        var capacity = new ObservedNode.Capacity(
+                1, 1, 1, false, false, false, "", Optional.empty(), Optional.of(bytes), Optional.empty());
         var report = new ObservedNode("", List.of(), Optional.of(capacity));
         bench.seed.commit(new TransactionBuilder(bench.store.view()).addAll(List.of(), List.of(report.put(node))));
         bench.pass(Duration.ofSeconds(6));

@@ -181,6 +181,7 @@ public final class ElasticFixture {
                                 true,
                                 "A".repeat(43) + "=",
                                 Optional.empty(),
+                                Optional.empty(),
                                 Optional.empty())))
                 .put(id));
     }

@@ -85,7 +85,16 @@ abstract class PlacementFixture {
 
     void offer(String node, ObservedNode.Machines machines) {
         var capacity = new ObservedNode.Capacity(
-                4000, 8 * GIBIBYTE, 100 * GIBIBYTE, true, true, false, "", Optional.of(machines), Optional.empty());
+                4000,
+                8 * GIBIBYTE,
+                100 * GIBIBYTE,
+                true,
+                true,
+                false,
+                "",
+                Optional.of(machines),
+                Optional.empty(),
+                Optional.empty());
         put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(capacity)));
     }
 

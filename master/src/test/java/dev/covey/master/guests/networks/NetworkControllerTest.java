@@ -48,8 +48,8 @@ final class NetworkControllerTest {
 
     private void worker(String id) {
         bench.seed.node(id, NodeRole.WORKER);
-        var capacity =
-                new ObservedNode.Capacity(1, 1, 1, true, true, false, key(id), Optional.empty(), Optional.empty());
+        var capacity = new ObservedNode.Capacity(
+                1, 1, 1, true, true, false, key(id), Optional.empty(), Optional.empty(), Optional.empty());
         var observed = new ObservedNode("1", List.of(), Optional.of(capacity));
         bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) observed.put(id)));
     }

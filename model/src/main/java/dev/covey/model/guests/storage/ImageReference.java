@@ -38,4 +38,9 @@ public record ImageReference(String text) {
     public String repository() {
         return text.replaceFirst("[:@][^/]*$", "");
     }
+
+    /** Returns the digest that fixes the content, such as {@code sha256:…}; empty if there is only a tag. */
+    public Optional<String> digest() {
+        return text.contains("@") ? Optional.of(text.substring(text.lastIndexOf('@') + 1)) : Optional.empty();
+    }
 }

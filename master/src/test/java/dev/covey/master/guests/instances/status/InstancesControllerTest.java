@@ -84,6 +84,7 @@ final class InstancesControllerTest {
                                 false,
                                 "",
                                 Optional.empty(),
+                                Optional.empty(),
                                 Optional.empty())))
                 .put(id));
     }
