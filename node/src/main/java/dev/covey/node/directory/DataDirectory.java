@@ -1,6 +1,7 @@
 package dev.covey.node.directory;
 
 import dev.covey.agent.cluster.firewall.HostFirewall;
+import dev.covey.agent.platform.blocks.LocalBlocks;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.platform.session.MasterAddressBook;
@@ -74,6 +75,11 @@ public final class DataDirectory {
     /** The log of the worker's assignments. */
     public Path desiredState() {
         return agent().resolve("desired");
+    }
+
+    /** Returns what this node refuses to run. */
+    public LocalBlocks blocks() {
+        return new LocalBlocks(MasterAddressBook.TextStorage.file(agent().resolve("blocks")));
     }
 
     /** The worker's volumes and virtual machines, which keep running when the node stops. */

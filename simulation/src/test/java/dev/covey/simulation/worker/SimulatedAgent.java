@@ -12,6 +12,7 @@ import dev.covey.agent.guests.instances.RestartRequests;
 import dev.covey.agent.guests.instances.RunRecords;
 import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
+import dev.covey.agent.platform.blocks.LocalBlocks;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.desired.DesiredStateLog;
 import dev.covey.agent.platform.desired.DesiredStateWriter;
@@ -199,6 +200,7 @@ public final class SimulatedAgent {
                         leases,
                         new InstanceLoadSampler(new ControlGroups(Path.of("/nowhere")), body.clock()),
                         new DiskQuotaEnforcer(desired, body.containers()),
+                        new LocalBlocks(body.disk().shelf("blocks")),
                         new ExitInspector(new OomKillLog(body.clock()), runs, body.clock()::millis),
                         marks,
                         new BootSequence(),

@@ -19,8 +19,12 @@ public final class BootSequence {
     /** When each instance stops holding up those with a higher order, on the monotonic clock. */
     private final Map<String, Long> releasedAt = new ConcurrentHashMap<>();
 
+    /** Since when only the boot order has kept each instance from starting. */
+    private final Map<String, Long> readySince = new ConcurrentHashMap<>();
+
     /** Records that an instance was started just now. */
     void started(InstanceItem instance, long now) {
+        readySince.remove(instance.getId());
         releasedAt.put(
                 instance.getId(),
                 now + Duration.ofSeconds(instance.getBootDelaySeconds()).toNanos());
@@ -34,14 +38,12 @@ public final class BootSequence {
     /** Forgets an instance that is stopped or gone, so that others wait for its next start. */
     void forget(String instance) {
         releasedAt.remove(instance);
+        readySince.remove(instance);
     }
 
-    /**
-     * Returns an instance that must start before this one, or whose delay is not over.
-     *
-     * @param since when this one began to wait
-     */
-    Optional<InstanceItem> predecessor(InstanceItem instance, Collection<InstanceItem> all, long since, long now) {
+    /** Returns an instance that must start before one that is ready, or whose delay is not over. */
+    Optional<InstanceItem> predecessor(InstanceItem instance, Collection<InstanceItem> all, long now) {
+        long since = readySince.computeIfAbsent(instance.getId(), _ -> now);
         return all.stream()
                 .filter(other -> other.getRunning()
                         && other.getBootOrder() > 0

@@ -83,7 +83,9 @@ public interface InstanceEngine {
     /** Returns this node's instances by id. */
     Map<String, Container> containers() throws InstanceException;
 
-    /** Returns the size in bytes of each running instance's writable layer. May be slow. */
+    /**
+     * Returns the size in bytes of each running instance's writable layer, unless the kernel limits it. May be slow.
+     */
     Map<String, Long> written() throws InstanceException;
 
     /** Returns whether the engine must {@link #load} the instance's image. */
@@ -106,6 +108,11 @@ public interface InstanceEngine {
 
     /** Returns whether an instance that does not exist has files here, after a failed rebuild or migration. */
     default boolean hasFiles(String instance) throws InstanceException {
+        return false;
+    }
+
+    /** Returns whether {@link #remove} has work left for an instance that does not exist, as after a power cut. */
+    default boolean hasRemains(String instance) throws InstanceException {
         return false;
     }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stores what a worker must remember about its instances across a restart. It also holds the locks that prevent a
@@ -61,7 +62,7 @@ public final class InstanceMarks {
     }
 
     /** Returns whether an instance has the mark from its latest migration. */
-    synchronized boolean has(InstanceItem instance, Mark mark) {
+    private boolean has(InstanceItem instance, Mark mark) {
         return new Entry(mark, instance.getMigration().getNumber()).equals(entries.get(instance.getId()));
     }
 
@@ -89,6 +90,35 @@ public final class InstanceMarks {
                 && entry.mark() == Mark.SENT
                 && (latest.getNumber() < entry.migration()
                         || (latest.getNumber() == entry.migration() && latest.getPhase() != MigrationItem.Phase.ENDED));
+    }
+
+    /** Returns whether this worker is a migration's target, and has neither started nor refused the instance. */
+    synchronized boolean isArriving(InstanceItem instance) {
+        return isSwitched(instance)
+                && Stream.of(Mark.TAKEN_OVER, Mark.EXITED, Mark.REFUSED).noneMatch(mark -> has(instance, mark));
+    }
+
+    private static boolean isSwitched(InstanceItem instance) {
+        return instance.getMigration().getPhase() == MigrationItem.Phase.SWITCHED;
+    }
+
+    /** Returns this worker's part in the migration of an instance that it owns. */
+    synchronized HandoverState handover(InstanceItem instance) {
+        if (isInDoubt(instance)) {
+            return instance.getMigration().getPhase() == MigrationItem.Phase.ENDED
+                    ? HandoverState.FORGOTTEN
+                    : HandoverState.IN_DOUBT;
+        }
+        if (isSwitched(instance) && !has(instance, Mark.TAKEN_OVER) && !has(instance, Mark.EXITED)) {
+            if (has(instance, Mark.RECEIVED)) {
+                return HandoverState.ARRIVED;
+            }
+            return has(instance, Mark.RECEIVED_STOPPED) ? HandoverState.ARRIVED_STOPPED : HandoverState.REFUSED;
+        }
+        if (instance.getMigration().getAbandoned() && has(instance, Mark.SENT)) {
+            return HandoverState.ABANDONED;
+        }
+        return wasOnlyReceived(instance.getId()) ? HandoverState.STALE_COPY : HandoverState.NONE;
     }
 
     /** Replaces an instance's mark. */

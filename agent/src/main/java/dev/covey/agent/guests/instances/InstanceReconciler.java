@@ -1,9 +1,11 @@
 package dev.covey.agent.guests.instances;
 
 import dev.covey.agent.guests.watchdog.SingletonLeases;
+import dev.covey.agent.platform.blocks.LocalBlocks;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
+import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Content;
@@ -24,12 +26,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles the instances of one engine with those that are assigned to this worker, and deletes those that no longer
  * are. {@link InstanceLifecycle} handles each one. Not thread-safe.
  */
 public final class InstanceReconciler implements StepLoop.Step {
+    private static final Logger LOG = LoggerFactory.getLogger(InstanceReconciler.class);
 
     /** The key prefix of the instances that this worker owns. */
     public static final String PREFIX = "instance/";
@@ -76,6 +81,7 @@ public final class InstanceReconciler implements StepLoop.Step {
      * @param leases decides which singletons may run
      * @param sampler samples the instances' load
      * @param disks enforces disk limits
+     * @param blocks the instances that this node keeps stopped
      * @param beforeStart sets up the packet filter and the name server before an instance runs
      * @param ranges keeps an instance's network from cutting the worker off
      * @param background runs shutdowns and rebuilds, which must not hold up other instances
@@ -89,6 +95,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             SingletonLeases leases,
             InstanceLoadSampler sampler,
             DiskQuotaEnforcer disks,
+            LocalBlocks blocks,
             ExitInspector exits,
             InstanceMarks marks,
             BootSequence boot,
@@ -142,24 +149,57 @@ public final class InstanceReconciler implements StepLoop.Step {
             unwatch(assigned, containers.keySet());
             dependencies.sampler().watch(engine.workload(), wanted, containers);
             List<InstanceItem> neighbours = instances(section, PREFIX).toList();
+            Map<String, String> blocks = blocks(section);
             for (InstanceItem one : wanted.values()) {
                 InstanceLifecycle lifecycle = lifecycles.computeIfAbsent(
                         one.getId(), _ -> new InstanceLifecycle(dependencies, report::isMachineStopping));
+                String blocked = blocks.get(PREFIX + one.getId());
+                InstanceItem allowed = blocked == null
+                        ? one
+                        : one.toBuilder()
+                                .setRunning(false)
+                                .setShutdownSeconds(1)
+                                .build();
                 ItemStatus status =
-                        lifecycle.step(one, Optional.ofNullable(containers.get(one.getId())), neighbours, now);
+                        lifecycle.step(allowed, Optional.ofNullable(containers.get(one.getId())), neighbours, now);
+                if (blocked != null) {
+                    status = status.toBuilder()
+                            .setState(ItemStatus.State.FAILED)
+                            .setWhy(blocked + " Restart it to let it run again.")
+                            .build();
+                }
                 statuses.put(PREFIX + one.getId(), downgrades.explain(one.getId(), status));
             }
             lifecycles.keySet().retainAll(wanted.keySet());
             shutdowns.remember(wanted.values(), containers.keySet());
             clean(assigned, containers.keySet(), section.incarnation(), now);
         } catch (InstanceException e) {
+            var failure = new LifecycleStatus.Outcome(ItemStatus.State.FAILED, String.valueOf(e.getMessage()));
             wanted.values()
-                    .forEach(one -> statuses.put(
-                            PREFIX + one.getId(),
-                            InstanceLifecycle.status(one, ItemStatus.State.FAILED, String.valueOf(e.getMessage()))));
+                    .forEach(one ->
+                            statuses.put(PREFIX + one.getId(), failure.of(one).build()));
         }
         report.items(source, statuses);
         return lifecycles.values().stream().anyMatch(InstanceLifecycle::isBusy) ? BUSY_POLL_INTERVAL : POLL_INTERVAL;
+    }
+
+    /** Returns the blocks that still hold. One ends when its instance is restarted, stopped or gone. */
+    private Map<String, String> blocks(DesiredState.Section section) {
+        Map<String, String> blocks = dependencies.blocks().all();
+        for (String key : List.copyOf(blocks.keySet())) {
+            InstanceItem one =
+                    section.items().getOrDefault(key, Item.getDefaultInstance()).getInstance();
+            if (key.startsWith(PREFIX)
+                    && (!one.getRunning() || dependencies.restarts().isPending(one.getId()))) {
+                blocks.remove(key);
+                try {
+                    dependencies.blocks().remove(key);
+                } catch (ProblemException e) {
+                    LOG.debug("the block of {} stays on the disk", key, e);
+                }
+            }
+        }
+        return blocks;
     }
 
     private static Stream<InstanceItem> instances(DesiredState.Section section, String prefix) {
@@ -238,7 +278,7 @@ public final class InstanceReconciler implements StepLoop.Step {
     private void clean(Map<String, InstanceItem> assigned, Set<String> there, long incarnation, long now) {
         report.warnings(source + "/engine", there.isEmpty() ? List.of() : engine.warnings());
         try {
-            Set<String> present = withLeftovers(there, assigned.keySet());
+            Set<String> present = withLeftovers(there, assigned.keySet(), incarnation);
             reportDisks(assigned, present, incarnation);
             remove(assigned.keySet(), present, incarnation, now);
             boolean settled = assigned.keySet().containsAll(present)
@@ -252,7 +292,8 @@ public final class InstanceReconciler implements StepLoop.Step {
             if (settled || engine.workload() == InstanceEngine.Workload.CONTAINERS) {
                 pruneImages(assigned, now);
             }
-            if (settled) {
+            // Until a master has answered, it is unknown which instances were deleted.
+            if (settled && incarnation > 0) {
                 forgetOthers(assigned.keySet());
             }
         } catch (InstanceException | IOException e) {
@@ -260,11 +301,16 @@ public final class InstanceReconciler implements StepLoop.Step {
         }
     }
 
-    /** Adds the former instances of which an interrupted rebuild or migration has left only files. */
-    private Set<String> withLeftovers(Set<String> there, Set<String> assigned) throws InstanceException {
+    /** Adds the former instances of which an interrupted rebuild, migration or deletion has left only files. */
+    private Set<String> withLeftovers(Set<String> there, Set<String> assigned, long incarnation)
+            throws InstanceException {
         Set<String> present = new TreeSet<>(there);
-        for (String instance : history.known()) {
-            if (!assigned.contains(instance) && !there.contains(instance) && engine.hasFiles(instance)) {
+        Set<String> gone = history.known();
+        gone.removeAll(assigned);
+        gone.removeAll(there);
+        for (String instance : gone) {
+            if (engine.hasFiles(instance)
+                    || (history.wasDeleted(instance, incarnation) && engine.hasRemains(instance))) {
                 present.add(instance);
             }
         }

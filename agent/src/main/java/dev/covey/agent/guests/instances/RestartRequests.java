@@ -45,4 +45,8 @@ public final class RestartRequests {
     Optional<CompletableFuture<String>> take(String instance) {
         return Optional.ofNullable(pending.remove(instance));
     }
+
+    boolean isPending(String instance) {
+        return pending.containsKey(instance);
+    }
 }

@@ -83,6 +83,24 @@ final class InstanceReconcilerTest extends ReconcilerFixture {
     }
 
     @Test
+    void aBlockOutlastsARebootAndEndsWithAStop() {
+        engine.delivered = true;
+        want(item(true));
+        step();
+        blocks().add("instance/a", "It took the disk.");
+        assertThat(step()).isEqualTo("failed");
+        startAgent("next boot");
+        assertThat(step()).isEqualTo("failed");
+        assertThat(engine.runs()).isFalse();
+        assertThat(report.current().getItems(0).getWhy()).startsWith("It took the disk.");
+
+        want(item(false));
+        step();
+        want(item(true));
+        assertThat(step()).isEqualTo("active");
+    }
+
+    @Test
     void aCrashingInstanceIsRestartedWithBackoff() {
         engine.delivered = true;
         want(item(true));

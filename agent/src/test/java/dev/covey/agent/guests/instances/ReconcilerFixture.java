@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.guests.watchdog.FakeWatchdog;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
+import dev.covey.agent.platform.blocks.LocalBlocks;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.OomKillLog;
@@ -70,6 +71,7 @@ abstract class ReconcilerFixture {
                         leases,
                         new InstanceLoadSampler(new ControlGroups(directory), Clock.system()),
                         disks,
+                        blocks(),
                         new ExitInspector(oomKills, runs, () -> now / 1_000_000),
                         marks,
                         new BootSequence(),
@@ -131,5 +133,9 @@ abstract class ReconcilerFixture {
                         .build(),
                 sentAt);
         return heartbeat.build();
+    }
+
+    LocalBlocks blocks() {
+        return new LocalBlocks(MasterAddressBook.TextStorage.file(directory.resolve("blocks")));
     }
 }
