@@ -76,7 +76,7 @@ export function InstanceMenu(props: { instance: Instance }) {
       )}
       <MenuItem
         icon={<RotateCw size={14} />}
-        reason={reason ?? (state === "Running" ? undefined : "It does not run.")}
+        reason={reason ?? (["Running", "Failed"].includes(state) ? undefined : "It does not run.")}
         onSelect={() => restart(instance)}
       >
         Restart

@@ -2,9 +2,13 @@ package dev.covey.node.agent;
 
 import dev.covey.agent.guests.archives.ArchiveTasks;
 import dev.covey.agent.guests.docker.ContainerMigration;
+import dev.covey.agent.guests.docker.ContainerUsage;
+import dev.covey.agent.guests.docker.DockerEngine;
+import dev.covey.agent.guests.docker.RuntimeFilesGuard;
 import dev.covey.agent.guests.egress.GuestEgressFilter;
 import dev.covey.agent.guests.instances.AssignmentHistory;
 import dev.covey.agent.guests.instances.BootSequence;
+import dev.covey.agent.guests.instances.DiskPressureGuard;
 import dev.covey.agent.guests.instances.DiskQuotaEnforcer;
 import dev.covey.agent.guests.instances.ExitInspector;
 import dev.covey.agent.guests.instances.HostShutdown;
@@ -40,6 +44,7 @@ import dev.covey.agent.guests.volumes.VolumeReplicator;
 import dev.covey.agent.guests.volumes.VolumeTasks;
 import dev.covey.agent.guests.watchdog.ProcessWatchdog;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
+import dev.covey.agent.platform.blocks.LocalBlocks;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.BootClock;
 import dev.covey.agent.platform.host.BridgeNames;
@@ -167,6 +172,7 @@ public final class GuestComponent implements AgentProduct {
     public void addTo(Capacity.Builder capacity) {
         capacity.setContainers(engines.docker().isAvailable())
                 .setWatchdog(leases.watchdog().isAvailable())
+                .setArchitecture(DockerEngine.ARCHITECTURE)
                 .setTunnelKey(tunnels.key());
         engines.qemu().capacity().ifPresent(capacity::setMachines);
     }
@@ -190,6 +196,7 @@ public final class GuestComponent implements AgentProduct {
                 engines.qemu(), new RootDiskExporter(desired, engines.volumes(), programs, archives.resolve("work")));
         Map<NodeRequest.TaskCase, NodeTask> all = new EnumMap<>(NodeRequest.TaskCase.class);
         all.putAll(new InstanceTasks(
+                        desired,
                         id -> engines.qemu().has(id) ? machines : containers,
                         restarts,
                         context.directory().agent().resolve("images"))
@@ -224,6 +231,8 @@ public final class GuestComponent implements AgentProduct {
         context.tasks().executeHeavy(exits.oomKills()::follow);
         engines.storage().mounts().recover();
         DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engines.docker());
+        LocalBlocks blocks = context.directory().blocks();
+        startDiskGuards(blocks);
         BootSequence boot = new BootSequence();
         GuestEgressFilter egress = new GuestEgressFilter(context.node().nodeId(), desired, host, report);
         StepLoop filter = loop("guest-egress", egress);
@@ -240,6 +249,7 @@ public final class GuestComponent implements AgentProduct {
                     leases,
                     sampler,
                     disks,
+                    blocks,
                     exits,
                     marks,
                     boot,
@@ -275,6 +285,18 @@ public final class GuestComponent implements AgentProduct {
                         loop("pools", new PoolMonitor(desired, engines.volumes(), report)),
                         loop("instance-logs", engines.logs()))
                 .forEach(StepLoop::start);
+    }
+
+    private void startDiskGuards(LocalBlocks blocks) {
+        ContainerUsage usage = engines.docker().usage();
+        for (StepLoop guard : List.of(
+                loop(
+                        "disk-pressure",
+                        new DiskPressureGuard(desired, usage, GuestEngines.ballast(context.directory()), blocks)),
+                loop("runtime-files", new RuntimeFilesGuard(desired, usage, blocks)))) {
+            desired.onChange(guard::wake);
+            guard.start();
+        }
     }
 
     /** Shuts the instances down because this machine does, and sends their last writes to the replicas. Blocks. */

@@ -1,6 +1,7 @@
 package dev.covey.node.agent;
 
 import dev.covey.agent.guests.docker.DockerEngine;
+import dev.covey.agent.guests.instances.DiskBallast;
 import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
@@ -51,6 +52,11 @@ public record GuestEngines(
         volumes.register(new MachineSnapshots(qemu));
         volumes.register(storage.mounts());
         return new GuestEngines(names, logs, volumes, storage, docker, qemu);
+    }
+
+    /** Returns the space that a node with containers keeps for an emergency. */
+    public static DiskBallast ballast(DataDirectory directory) {
+        return new DiskBallast(directory.agent().resolve("ballast"), HostPrograms.system());
     }
 
     /** Creates the driver of the tunnels between workers. */

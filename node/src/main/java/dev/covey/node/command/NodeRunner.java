@@ -8,6 +8,7 @@ import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.node.agent.GuestEngines;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
@@ -20,10 +21,13 @@ import dev.covey.node.program.InstallDirectory;
 import dev.covey.node.recovery.StoreSwitchover;
 import dev.covey.node.service.SystemService;
 import dev.covey.node.witness.OtherClusters;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.ShutdownHook;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.RefusalCodes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -69,6 +73,13 @@ final class NodeRunner {
 
     private static void runNode(DataDirectory directory, Runnable whenReady, boolean restartable, ShutdownHook exit) {
         NodeFile file = requireNode(directory);
+        if (!DiskReserve.hasRoom(directory.root(), 0)) {
+            try {
+                GuestEngines.ballast(directory).releaseAll();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
         if (file.mayVote()) {
             NodePlan.check(PreflightChecks.freeSpace(directory.root()));
         }

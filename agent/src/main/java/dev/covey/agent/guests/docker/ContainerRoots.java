@@ -3,6 +3,7 @@ package dev.covey.agent.guests.docker;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.blob.DiskReserve;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -125,7 +126,8 @@ public record ContainerRoots(DockerConnection access, String repository) {
     static TarArchiveOutputStream createTar(Path file) throws IOException {
         Files.deleteIfExists(file);
         DiskFiles.extend(file, 0);
-        TarArchiveOutputStream tar = new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
+        TarArchiveOutputStream tar =
+                new TarArchiveOutputStream(new BufferedOutputStream(DiskReserve.newOutputStream(file)));
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
         tar.setAddPaxHeadersForNonAsciiNames(true);
@@ -219,8 +221,6 @@ public record ContainerRoots(DockerConnection access, String repository) {
 
     private void load(DockerConnection docker, String tag, List<RootArchive.ImageLayer> layers, byte[] configuration)
             throws IOException {
-        try (InputStream in = new RootArchive(layers, image(tag), Json.readTree(configuration)).open()) {
-            docker.load(in, repository, tag);
-        }
+        docker.load(new RootArchive(layers, image(tag), Json.readTree(configuration)), repository, tag);
     }
 }

@@ -2,9 +2,12 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.blob.DiskReserve;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,8 @@ final class DockerConnection {
     private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *(\\S+)");
 
     private final Connector engine;
+    private final ExecMonitors monitors = new ExecMonitors();
+    private @Nullable Path storage;
 
     /** Opens connections to an engine's socket. */
     @FunctionalInterface
@@ -105,6 +110,21 @@ final class DockerConnection {
         return container("GET", instance, "/json").json();
     }
 
+    /** Returns the state of an exec session for the last time. The engine may forget the session afterwards. */
+    JsonNode finishExec(String session) throws IOException {
+        JsonNode state = request("GET", "/exec/" + session + "/json").json();
+        // Docker has no such monitors.
+        if (isPodman()) {
+            monitors.release(session);
+        }
+        return state;
+    }
+
+    /** Frees what the engine keeps for finished exec sessions. Call it every few seconds. */
+    void reapExecs() {
+        monitors.reap();
+    }
+
     JsonNode inspectImage(String image) throws IOException {
         return request("GET", "/images/" + image + "/json").json();
     }
@@ -133,8 +153,37 @@ final class DockerConnection {
         request("DELETE", "/images/" + image).send();
     }
 
-    /** Loads an image archive and tags its last image. */
-    void load(InputStream archive, String repository, String tag) throws IOException {
+    /**
+     * Returns the directory of the engine's images and containers; empty if this process cannot see it. It follows from
+     * a volume's path, because a request for /info has the side effect that {@link #isPodman} describes.
+     */
+    synchronized Optional<Path> storageDirectory() throws IOException {
+        if (storage == null) {
+            JsonNode volume = request("POST", "/volumes/create").body(Map.of()).json();
+            request("DELETE", "/volumes/" + volume.required("Name").asString()).send();
+            storage = Path.of(volume.required("Mountpoint").asString(), "../../..")
+                    .normalize();
+        }
+        return Optional.of(storage).filter(Files::isDirectory);
+    }
+
+    /** Loads and tags an image, unless it would enter the disk's reserve. The engine copies it before it unpacks it. */
+    void load(RootArchive image, String repository, String tag) throws IOException {
+        Optional<Path> disk = storageDirectory();
+        if (disk.isPresent()) {
+            long bytes = 0;
+            for (RootArchive.ImageLayer layer : image.layers()) {
+                bytes += layer.bytes()
+                        + UnpackedSize.of(layer, disk.get().toFile().getUsableSpace());
+                DiskReserve.require(disk.get(), bytes);
+            }
+        }
+        try (InputStream archive = image.open()) {
+            load(archive, repository, tag);
+        }
+    }
+
+    private void load(InputStream archive, String repository, String tag) throws IOException {
         List<String> images = new CopyOnWriteArrayList<>();
         request("POST", "/images/load")
                 .tar(archive)

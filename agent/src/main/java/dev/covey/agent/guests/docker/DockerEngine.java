@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.instances.DiskPressureGuard;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
@@ -12,11 +13,11 @@ import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
-import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.NetworkNames;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -26,15 +27,13 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,11 +44,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DockerEngine implements InstanceEngine {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DockerEngine.class);
-    private static final int LIST_ATTEMPTS = 5;
-
     /** The file beside the storage's directory that says whether the containers are in Podman or in Docker. */
     public static final String ENGINE_RECORD = "container-engine";
+
+    /** This machine's architecture, as images name it. */
+    public static final String ARCHITECTURE = RootArchive.ARCHITECTURE;
 
     /** The label that names the node that owns a container or network. */
     static final String NODE = "covey.node";
@@ -62,7 +61,7 @@ public final class DockerEngine implements InstanceEngine {
     private static final int STOPPED_WITHIN_SECONDS = 10;
 
     private final String node;
-    private final String repository;
+
     private final DockerConnection access;
     private final DockerNetworks networks;
     private final HostPrograms programs;
@@ -80,6 +79,7 @@ public final class DockerEngine implements InstanceEngine {
 
     private final EngineChoice choice;
     private final RunningSizes sizes;
+    private final OwnDisks disks;
     private final EngineNetworking networking;
     private final ResourceKeeper networkKeeper;
     private final StaleForwards staleForwards;
@@ -128,7 +128,7 @@ public final class DockerEngine implements InstanceEngine {
         this.users = new UserNamespaces(environment, Path.of("/proc"));
         this.node = node;
         this.logs = logs;
-        this.repository = REPOSITORY + node;
+        String repository = REPOSITORY + node;
         this.programs = host.programs();
         this.networks = new DockerNetworks(node, files, programs);
         this.choice = new EngineChoice(
@@ -138,6 +138,7 @@ public final class DockerEngine implements InstanceEngine {
                 new PodmanService(socket, programs, clock),
                 applied::hasAny);
         this.access = new DockerConnection(choice);
+        this.disks = new OwnDisks(node, storage.directory());
         this.sizes = new RunningSizes(access, storage, host);
         this.networking = new EngineNetworking(node, access, programs);
         this.networkKeeper = host.keeper();
@@ -162,7 +163,8 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public List<String> warnings() {
-        return users.warnings();
+        return Stream.concat(users.warnings().stream(), disks.warnings().stream())
+                .toList();
     }
 
     /** Returns the log, command and image operations for these containers, which use {@code tasks}. */
@@ -172,29 +174,9 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public Map<String, Container> containers() throws InstanceException {
-        return access.call("to list containers", docker -> {
-            // The engine refuses if a container is deleted while it is listed or inspected.
-            for (int attempt = 1; ; attempt++) {
-                try {
-                    return list(docker);
-                } catch (EngineRequest.Refused e) {
-                    if (attempt == LIST_ATTEMPTS) {
-                        throw e;
-                    }
-                }
-            }
-        });
-    }
-
-    private Map<String, Container> list(DockerConnection docker) throws IOException {
-        Map<String, Container> all = new HashMap<>();
-        for (JsonNode each : docker.containersOf(node).query("all", true).json()) {
-            String id = each.required("Id").asString();
-            // The engine pauses a container while it takes a snapshot.
-            String state = each.path("State").asString("");
-            boolean running = state.equals("running") || state.equals("paused");
-            all.put(instanceOf(each), running ? new Container(id, true, 0) : exited(docker, id));
-        }
+        disks.mountAll();
+        access.reapExecs();
+        Map<String, Container> all = access.call("to list containers", new ContainerStates(node, disks)::list);
         if (choice.isSystemEngine() && all.values().stream().anyMatch(Container::running)) {
             networkKeeper.watch(networking);
             forwardsKeeper.watch(staleForwards);
@@ -210,32 +192,16 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public Map<String, Long> written() throws InstanceException {
-        return access.call("to measure the disk usage of containers", docker -> {
-            Map<String, Long> all = new HashMap<>();
-            for (JsonNode each : docker.containersOf(node).query("size", true).json()) {
-                if (each.hasNonNull("SizeRw")) {
-                    all.put(instanceOf(each), each.path("SizeRw").asLong());
-                }
-            }
-            return all;
-        });
+        return usage().written();
     }
 
-    private static String instanceOf(JsonNode container) {
+    /** Returns the measurement of the containers' disk usage. */
+    public ContainerUsage usage() {
+        return new ContainerUsage(node, access, disks, programs);
+    }
+
+    static String instanceOf(JsonNode container) {
         return container.path("Labels").path(INSTANCE).asString("");
-    }
-
-    private static Container exited(DockerConnection docker, String container) throws IOException {
-        JsonNode state = docker.request("GET", "/containers/" + container + "/json")
-                .json()
-                .required("State");
-        return new Container(
-                container,
-                false,
-                state.path("ExitCode").asInt(0),
-                state.path("OOMKilled").asBoolean(false)
-                        ? InstanceExit.ExitReason.OUT_OF_MEMORY
-                        : InstanceExit.ExitReason.EXITED);
     }
 
     @Override
@@ -249,6 +215,12 @@ public final class DockerEngine implements InstanceEngine {
                 || exists(roots.baseImage(instance))
                 || !declared.of(instance).isEmpty()
                 || Files.exists(scratch(instance, ScratchFile.ROOT));
+    }
+
+    /** The settings are the first thing that is written, and the last that is deleted. */
+    @Override
+    public boolean hasRemains(String instance) throws InstanceException {
+        return applied.find(instance).isPresent();
     }
 
     private boolean exists(String image) throws InstanceException {
@@ -318,7 +290,7 @@ public final class DockerEngine implements InstanceEngine {
                                 && old.getUserData().equals(instance.getUserData()))
                         .isEmpty();
         if (!image.equals(roots.image(instance.getId()))) {
-            access.call("to delete the old disk", docker -> removeRoot(docker, instance.getId()));
+            access.call("to delete the old disk", _ -> removeRoot(instance.getId()));
         }
         PublishedPorts.resetUdpFlows(programs, applied.ports(instance.getId()));
         applied.save(instance);
@@ -329,6 +301,13 @@ public final class DockerEngine implements InstanceEngine {
                         .query("name", DockerConnection.name(instance.getId()))
                         .body(settings(docker, instance, image))
                         .send();
+            }
+            try {
+                disks.adopt(docker, instance, declared.of(instance.getId()));
+            } catch (IOException e) {
+                // It has never run, and must not run without its limit.
+                removeContainer(docker, instance.getId(), false);
+                throw e;
             }
             if (bootstrap) {
                 new InstanceBootstrapFiles(instance).copy(docker);
@@ -379,6 +358,7 @@ public final class DockerEngine implements InstanceEngine {
     public boolean isOutdated(InstanceItem instance) throws InstanceException {
         InstanceItem old = applied.of(instance);
         return !AppliedSettings.differences(old, instance).isEmpty()
+                || disks.isUnwanted(instance)
                 || old.getCpuMillis() != instance.getCpuMillis()
                 || old.getMemoryBytes() != instance.getMemoryBytes();
     }
@@ -398,6 +378,19 @@ public final class DockerEngine implements InstanceEngine {
         return roots;
     }
 
+    /** A rebuild has three more copies of the files at once: the archive, the engine's copy of it, and the image. */
+    void requireRoomToRebuild(String instance) throws InstanceException {
+        long bytes = 3
+                * usage().measure(instance::equals).values().stream()
+                        .mapToLong(DiskPressureGuard.Amount::bytes)
+                        .sum();
+        if (!DiskReserve.hasRoom(storage.directory(), bytes)) {
+            throw new InstanceException(
+                    "New settings need a copy of the container's files, and its worker lacks the %d MB for that. Free space there, or undo the change."
+                            .formatted(bytes / 1_000_000));
+        }
+    }
+
     /** The root image exists before the container is deleted, so a crash loses nothing. */
     @Override
     public void rebuild(InstanceItem instance) throws InstanceException {
@@ -405,6 +398,7 @@ public final class DockerEngine implements InstanceEngine {
         Optional<String> previous = access.call("to look up an image", docker -> docker.imageId(roots.image(id)));
         boolean keepsDisk = hasAssignedImage(instance);
         if (keepsDisk) {
+            requireRoomToRebuild(id);
             Path file = scratch(id, ScratchFile.ROOT);
             try {
                 roots.export(id, file);
@@ -419,9 +413,9 @@ public final class DockerEngine implements InstanceEngine {
             }
             removeContainer(docker, id, keepsDisk);
             if (previous.isPresent() && !previous.equals(docker.imageId(roots.image(id)))) {
-                remove(docker, previous.get());
+                images.remove(previous.get());
             }
-            removeIfPresent(docker, roots.baseImage(id));
+            images.removeIfPresent(roots.baseImage(id));
             return null;
         });
         create(instance);
@@ -477,6 +471,7 @@ public final class DockerEngine implements InstanceEngine {
             starting.incrementAndGet();
             try {
                 var _ = loadProfile(docker);
+                disks.prepareStart(instance);
                 new VolumeFiller(docker, storage.mounts(), declared, programs)
                         .fill(
                                 instance,
@@ -509,6 +504,13 @@ public final class DockerEngine implements InstanceEngine {
         if (pending.contains(Details.VERSION)) {
             return new Details(pending, List.of());
         }
+        access.call("to resize the container's disk", _ -> {
+            disks.resize(instance);
+            return null;
+        });
+        if (disks.isUnwanted(instance)) {
+            pending.add("disk");
+        }
         pending.addAll(sizes.update(created, instance));
         return InstanceEngine.hasRotatedSecret(created, instance) ? Details.RESTART : new Details(pending, List.of());
     }
@@ -534,7 +536,7 @@ public final class DockerEngine implements InstanceEngine {
         access.call("to delete the container", docker -> {
             removeContainer(docker, instance, true);
             networks.prune(docker);
-            return removeRoot(docker, instance);
+            return removeRoot(instance);
         });
         PublishedPorts.resetUdpFlows(programs, applied.ports(instance));
         secrets.delete(instance);
@@ -548,8 +550,10 @@ public final class DockerEngine implements InstanceEngine {
     private void removeContainer(DockerConnection docker, String instance, boolean withDeclaredVolumes)
             throws IOException {
         try {
-            var _ = docker.inspect(instance);
-            LogCollector.archive(docker, instance, logs, clock);
+            if (!disks.isUnavailable(instance)) {
+                var _ = docker.inspect(instance);
+                LogCollector.archive(docker, instance, logs, clock);
+            }
             docker.container("DELETE", instance, "")
                     .query("v", withDeclaredVolumes)
                     .query("force", true)
@@ -559,42 +563,19 @@ public final class DockerEngine implements InstanceEngine {
         }
         if (withDeclaredVolumes) {
             declared.delete(docker, instance);
+            disks.delete(instance);
         }
     }
 
     /** Returns whether the instance had a root image. */
-    private boolean removeRoot(DockerConnection docker, String instance) throws IOException {
-        boolean present = removeIfPresent(docker, roots.image(instance));
-        removeIfPresent(docker, roots.baseImage(instance));
-        return present;
-    }
-
-    private static boolean removeIfPresent(DockerConnection docker, String image) throws IOException {
-        boolean present = docker.imageId(image).isPresent();
-        if (present) {
-            remove(docker, image);
-        }
+    private boolean removeRoot(String instance) throws IOException {
+        boolean present = images.removeIfPresent(roots.image(instance));
+        images.removeIfPresent(roots.baseImage(instance));
         return present;
     }
 
     @Override
     public void keepImages(Set<String> digests) throws InstanceException {
-        access.call("to delete images", docker -> {
-            for (String tag : docker.imageNames().keySet()) {
-                if (tag.startsWith(repository + ":") && !digests.contains(tag.substring(repository.length() + 1))) {
-                    remove(docker, tag);
-                }
-            }
-            return null;
-        });
-    }
-
-    private static void remove(DockerConnection docker, String image) throws IOException {
-        try {
-            docker.removeImage(image);
-        } catch (EngineRequest.Refused e) {
-            e.rethrowUnless(409);
-            LOG.debug("{} is still in use", image);
-        }
+        images.keepOnly(digests);
     }
 }

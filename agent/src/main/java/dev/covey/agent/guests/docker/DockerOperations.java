@@ -6,6 +6,7 @@ import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.process.RunningProgram;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -16,6 +17,7 @@ import dev.covey.wire.v1.Size;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,6 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
@@ -33,6 +37,7 @@ record DockerOperations(
 
     private static final long POLL_MILLIS = 500;
     private static final int CHUNK_BYTES = 16 << 10;
+    private static final Duration REAPING_TIME = Duration.ofMillis(100);
 
     /** A followed log may produce no output for as long as its reader stays connected. */
     private static final Duration FOLLOW_TIMEOUT = Duration.ofDays(365);
@@ -107,11 +112,15 @@ record DockerOperations(
             } finally {
                 ended.countDown();
             }
-            return docker.request("GET", "/exec/" + id + "/json")
-                    .json()
-                    .path("ExitCode")
-                    .asInt(0);
+            return docker.finishExec(id).path("ExitCode").asInt(0);
         });
+    }
+
+    @Override
+    public void checkRestart(InstanceItem instance) throws InstanceException {
+        if (engine.hasRemains(instance.getId()) && engine.isOutdated(instance) && engine.hasAssignedImage(instance)) {
+            engine.requireRoomToRebuild(instance.getId());
+        }
     }
 
     @Override
@@ -128,16 +137,15 @@ record DockerOperations(
     static Optional<String> checkHealth(DockerConnection docker, InstanceItem instance, Clock clock)
             throws IOException {
         var exec = Map.of("Cmd", instance.getHealth().getCommandList(), "AttachStdout", true, "AttachStderr", true);
-        String path = "/exec/"
-                + docker.container("POST", instance.getId(), "/exec")
-                        .body(exec)
-                        .json()
-                        .required("Id")
-                        .asString();
+        String session = docker.container("POST", instance.getId(), "/exec")
+                .body(exec)
+                .json()
+                .required("Id")
+                .asString();
         Duration timeout = Duration.ofSeconds(instance.getHealth().getTimeoutSeconds());
         long since = clock.nanos();
         BooleanSupplier late = () -> clock.since(since).compareTo(timeout) > 0;
-        try (InputStream output = docker.request("POST", path + "/start")
+        try (InputStream output = docker.request("POST", "/exec/" + session + "/start")
                 .body(Map.of("Detach", false))
                 .timeout(EngineRequest.TIMEOUT.plus(timeout))
                 .cancelWhen(late)
@@ -147,11 +155,37 @@ record DockerOperations(
             if (!late.getAsBoolean()) {
                 throw e;
             }
+            kill(docker, session, instance.getId());
             return Optional.of("Its health command took more than %d s.".formatted(timeout.toSeconds()));
         }
-        int code = docker.request("GET", path + "/json").json().path("ExitCode").asInt(-1);
+        int code = docker.finishExec(session).path("ExitCode").asInt(-1);
         return Optional.of("Its health command fails with exit code %d.".formatted(code))
                 .filter(_ -> code != 0);
+    }
+
+    /** No engine can end a command through its API, and a command outlives the connection that has started it. */
+    private static void kill(DockerConnection docker, String session, String instance) throws IOException {
+        JsonNode state = docker.finishExec(session);
+        long first = docker.inspect(instance).at("/State/Pid").asLong(0);
+        Optional<ProcessHandle> command = ProcessHandle.of(state.path("Pid").asLong(0))
+                .filter(process -> state.path("Running").asBoolean(false) && isBeside(process.pid(), first));
+        if (command.isPresent()) {
+            // Its children go first, so that it reaps them. The first process of many images reaps no orphans.
+            command.get().descendants().forEach(ProcessHandle::destroyForcibly);
+            TaskRunner.pause(REAPING_TIME);
+            RunningProgram.killGroup(command.get());
+        }
+    }
+
+    /** Returns whether two processes are in the same container, as seen from here. */
+    private static boolean isBeside(long pid, long other) {
+        LongFunction<Path> namespace = process -> Path.of("/proc/" + process + "/ns/pid");
+        try {
+            return Files.isSameFile(namespace.apply(pid), namespace.apply(other))
+                    && !Files.isSameFile(namespace.apply(pid), Path.of("/proc/self/ns/pid"));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static String createExec(DockerConnection docker, String instance, RunCommand what) throws IOException {

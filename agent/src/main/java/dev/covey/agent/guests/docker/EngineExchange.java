@@ -29,7 +29,7 @@ import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
  */
 final class EngineExchange extends Socket implements ByteChannel {
 
-    private static final long POLL_MILLIS = 500;
+    private static final long POLL_MILLIS = 200;
     private static final Http1Config LIMITS = Http1Config.custom()
             .setMaxLineLength(16 << 10)
             .setMaxHeaderCount(100)

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/** Imports the images of one node into its engine. It downloads no layer that the engine has. Thread-safe. */
+/** Imports and deletes the images of one node in its engine. It downloads no layer that the engine has. Thread-safe. */
 final class ImageLoader {
     private static final Logger LOG = LoggerFactory.getLogger(ImageLoader.class);
 
@@ -116,8 +116,37 @@ final class ImageLoader {
     }
 
     private void load(RootArchive image, String digest) throws IOException {
-        try (InputStream in = image.open()) {
-            access.load(in, repository, digest);
+        access.load(image, repository, digest);
+    }
+
+    /** Deletes this node's other images, except those that are in use. */
+    void keepOnly(Set<String> digests) throws InstanceException {
+        access.call("to delete images", _ -> {
+            for (String tag : access.imageNames().keySet()) {
+                if (tag.startsWith(name("")) && !digests.contains(tag.substring(name("").length()))) {
+                    remove(tag);
+                }
+            }
+            return null;
+        });
+    }
+
+    /** Returns whether the engine had the image. */
+    boolean removeIfPresent(String image) throws IOException {
+        boolean present = access.imageId(image).isPresent();
+        if (present) {
+            remove(image);
+        }
+        return present;
+    }
+
+    /** Deletes an image unless it is in use. */
+    void remove(String image) throws IOException {
+        try {
+            access.removeImage(image);
+        } catch (EngineRequest.Refused e) {
+            e.rethrowUnless(409);
+            LOG.debug("{} is still in use", image);
         }
     }
 }

@@ -1,12 +1,16 @@
 package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.requests.NodeReplyStream;
+import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.Pull;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,13 +24,19 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Pulls images from registries, and sends a master the files that it lacks (decision 101). Thread-safe. */
 final class RegistryPulls {
     private static final String DEFAULT_REGISTRY = "https://index.docker.io/v1/";
     private static final int LOCKS = 16;
+    private static final int MAX_DOCUMENT_BYTES = 512 << 10;
+
+    /** The keys that begin with "manifest-" or "sha256". */
+    private static final String DOCUMENT = "=(bWFuaWZlc3Qt|c2hhMjU2).*";
 
     private final DockerConnection access;
 
@@ -46,7 +56,7 @@ final class RegistryPulls {
                 boolean wasPresent = docker.imageId(reference).isPresent();
                 String image = download(what);
                 try {
-                    send(image, new HashSet<>(what.getKnownList()), scratch, out);
+                    send(image, documents(reference, image), new HashSet<>(what.getKnownList()), scratch, out);
                 } finally {
                     if (!wasPresent) {
                         docker.removeImage(reference);
@@ -65,16 +75,68 @@ final class RegistryPulls {
                     "username", what.getUser(), "password", what.getPassword(), "serveraddress", DEFAULT_REGISTRY));
             pull.header("X-Registry-Auth", Base64.getUrlEncoder().encodeToString(login));
         }
-        pull.timeout(EngineRequest.COPY_TIMEOUT).progress(_ -> {});
+        Optional<Path> disk = access.storageDirectory();
+        AtomicBoolean full = new AtomicBoolean();
+        try {
+            pull.timeout(EngineRequest.COPY_TIMEOUT)
+                    .cancelWhen(() -> {
+                        full.compareAndSet(false, disk.isPresent() && !DiskReserve.hasRoom(disk.get(), 0));
+                        return full.get();
+                    })
+                    .progress(_ -> {});
+        } catch (IOException e) {
+            if (full.get()
+                    || (disk.isPresent() && String.valueOf(e.getMessage()).contains("no space left"))) {
+                stopUnpacking();
+                throw DiskReserve.exceeded(disk.orElseThrow());
+            }
+            throw e;
+        }
         return access.imageId(what.getReference())
                 .orElseThrow(() -> new IOException("the image is missing after the pull"))
                 .replaceFirst("^sha256:", "");
     }
 
-    private void send(String image, Set<String> known, Path scratch, NodeReplyStream out) throws IOException {
+    /** Podman finishes a layer even if its client has left. It unpacks in a child process. */
+    private static void stopUnpacking() {
+        ProcessHandle.allProcesses()
+                .filter(process -> KernelFiles.read(Path.of("/proc/" + process.pid() + "/cmdline"), 4096)
+                        .matches("(?s)storage-(applyLayer|untar)\0.*"))
+                .filter(process ->
+                        process.parent().filter(PodmanService::isService).isPresent())
+                .forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /**
+     * Returns the files with which a master verifies a digest. Podman keeps them beside the image, each under its key
+     * in base64. No engine's API returns them.
+     */
+    private Content.Builder documents(String reference, String image) throws IOException {
+        Content.Builder content = Content.newBuilder();
+        Optional<Path> storage = access.storageDirectory();
+        if (new ImageReference(reference).digest().isEmpty() || storage.isEmpty()) {
+            return content;
+        }
+        List<File> files = list(storage.get().toFile(), ".*-images")
+                .flatMap(images -> list(new File(images, image), DOCUMENT))
+                .toList();
+        if (files.stream().mapToLong(File::length).sum() <= MAX_DOCUMENT_BYTES) {
+            for (File file : files) {
+                content.addDocuments(Files.readString(file.toPath()));
+            }
+        }
+        return content;
+    }
+
+    private static Stream<File> list(File directory, String names) {
+        return Stream.ofNullable(directory.listFiles((_, name) -> name.matches(names)))
+                .flatMap(Stream::of);
+    }
+
+    private void send(String image, Content.Builder proof, Set<String> known, Path scratch, NodeReplyStream out)
+            throws IOException {
         if (known.contains(image)) {
-            out.send(NodeReply.newBuilder()
-                    .setContent(Content.newBuilder().setDigest(image).setOmitted(true)));
+            out.send(NodeReply.newBuilder().setContent(proof.setDigest(image).setOmitted(true)));
             return;
         }
         Path saved = temporaryFile(scratch);
@@ -85,14 +147,15 @@ final class RegistryPulls {
                             .open(),
                     saved);
             try (ForeignArchive archive = new ForeignArchive(saved)) {
-                sendFiles(archive, known, scratch, out);
+                sendFiles(archive, proof, known, scratch, out);
             }
         } finally {
             Files.deleteIfExists(saved);
         }
     }
 
-    private static void sendFiles(ForeignArchive archive, Set<String> known, Path scratch, NodeReplyStream out)
+    private static void sendFiles(
+            ForeignArchive archive, Content.Builder proof, Set<String> known, Path scratch, NodeReplyStream out)
             throws IOException {
         List<Content> contents = new ArrayList<>();
         List<String> lacking = new ArrayList<>();
@@ -106,7 +169,7 @@ final class RegistryPulls {
             contents.add(content.build());
         }
         out.send(NodeReply.newBuilder()
-                .setContent(contents.getFirst().toBuilder().addAllLayers(contents.subList(1, contents.size()))));
+                .setContent(proof.mergeFrom(contents.getFirst()).addAllLayers(contents.subList(1, contents.size()))));
         for (String name : lacking) {
             Path file = temporaryFile(scratch);
             try {
@@ -134,7 +197,7 @@ final class RegistryPulls {
 
     private static void save(InputStream content, Path file) throws IOException {
         try (content;
-                OutputStream to = Files.newOutputStream(file)) {
+                OutputStream to = DiskReserve.newOutputStream(file)) {
             content.transferTo(to);
         }
     }

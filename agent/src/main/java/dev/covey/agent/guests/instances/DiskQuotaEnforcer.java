@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops instances that exceed the disk size of their flavor. Container engines enforce quotas only on some file
- * systems, so this class measures usage periodically. One thread steps it; the other methods are for the thread of the
+ * Stops instances that exceed the disk size of their flavor, where the kernel cannot enforce it, as with Docker. It
+ * measures their usage periodically. One thread steps it; the other methods are for the thread of the
  * {@link InstanceReconciler}.
  */
 public final class DiskQuotaEnforcer implements StepLoop.Step {

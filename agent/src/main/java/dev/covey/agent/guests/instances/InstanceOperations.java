@@ -2,6 +2,7 @@ package dev.covey.agent.guests.instances;
 
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.TaskOutput;
+import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Pull;
 import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.RunCommand;
@@ -39,6 +40,9 @@ public interface InstanceOperations {
      * @param scratch a directory for temporary files
      */
     void pull(Pull what, Path scratch, NodeReplyStream out) throws InstanceException;
+
+    /** Throws if an instance could not start again with its assigned settings, as far as that is known in advance. */
+    default void checkRestart(InstanceItem instance) throws InstanceException {}
 
     /** Runs a command in an instance and returns its exit code. */
     int run(String instance, RunCommand what, Input in, TaskOutput out) throws InstanceException;

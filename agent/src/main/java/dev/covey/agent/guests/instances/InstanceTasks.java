@@ -1,11 +1,14 @@
 package dev.covey.agent.guests.instances;
 
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.NodeTask;
+import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -14,7 +17,8 @@ import java.util.function.Function;
  * @param operations returns the operations of the engine that has an instance, by its id
  * @param scratch holds images on their way to a master
  */
-public record InstanceTasks(Function<String, InstanceOperations> operations, RestartRequests restarts, Path scratch) {
+public record InstanceTasks(
+        DesiredState desired, Function<String, InstanceOperations> operations, RestartRequests restarts, Path scratch) {
 
     /** Returns the tasks by the type of request. */
     public Map<NodeRequest.TaskCase, NodeTask> all() {
@@ -43,6 +47,10 @@ public record InstanceTasks(Function<String, InstanceOperations> operations, Res
     }
 
     private int restart(NodeRequest request, NodeReplyStream reply) throws InstanceException {
+        Optional<Item> assigned = desired.get(InstanceReconciler.PREFIX + request.getInstance());
+        if (assigned.isPresent()) {
+            operations.apply(request.getInstance()).checkRestart(assigned.get().getInstance());
+        }
         restarts.restart(request.getInstance());
         return 0;
     }

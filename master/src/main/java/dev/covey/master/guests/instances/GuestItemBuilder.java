@@ -6,6 +6,7 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Key;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -289,6 +290,8 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setCpuMillis(size.cpuMillis())
                 .setMemoryBytes(size.memoryBytes())
                 .setDiskBytes(size.diskBytes())
+                .setOwnFileSystem(size.diskBytes() > 0
+                        && FeatureLevel.of(resources.view()).number() >= 2)
                 .addAllCapabilities(spec.setting().privileges().capabilities())
                 .setMaxProcesses(spec.setting().privileges().maxProcesses())
                 .addAllCommand(spec.command())

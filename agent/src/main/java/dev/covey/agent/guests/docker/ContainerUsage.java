@@ -1,0 +1,179 @@
+package dev.covey.agent.guests.docker;
+
+import dev.covey.agent.guests.instances.DiskPressureGuard;
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.platform.host.ControlGroups;
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.runtime.process.TimeLimit;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Measures what a node's containers take of the worker's disk. Thread-safe; blocks. */
+public final class ContainerUsage implements DiskPressureGuard.Containers {
+    private static final int BLOCK_BYTES = 512;
+
+    private final String node;
+    private final DockerConnection access;
+    private final OwnDisks disks;
+    private final HostPrograms programs;
+
+    ContainerUsage(String node, DockerConnection access, OwnDisks disks, HostPrograms programs) {
+        this.node = node;
+        this.access = access;
+        this.disks = disks;
+        this.programs = programs.within(TimeLimit.of(Duration.ofMinutes(5)));
+    }
+
+    /** Returns the bytes that running containers have added to their images, unless the kernel limits them. */
+    Map<String, Long> written() throws InstanceException {
+        return access.call("to measure the disk usage of containers", docker -> {
+            Map<String, Long> all = new HashMap<>();
+            for (JsonNode each : docker.containersOf(node).json()) {
+                String instance = DockerEngine.instanceOf(each);
+                if (!disks.confines(instance)) {
+                    // The engine adds up apparent sizes, which miss the blocks after the end of a file.
+                    Optional<String> upper = upperDirectory(docker.inspect(instance));
+                    all.put(
+                            instance,
+                            upper.isPresent()
+                                    ? du("-B1", List.of(upper.get()))
+                                    : docker.container("GET", instance, "/json")
+                                            .query("size", true)
+                                            .json()
+                                            .path("SizeRw")
+                                            .asLong(0));
+                }
+            }
+            return all;
+        });
+    }
+
+    private static Optional<String> upperDirectory(JsonNode container) {
+        return Optional.of(container.at("/GraphDriver/Data/UpperDir").asString(""))
+                .filter(path -> new File(path).canRead());
+    }
+
+    @Override
+    public Optional<Path> directory() throws InstanceException {
+        return access.call("to find the engine's directory", DockerConnection::storageDirectory);
+    }
+
+    /** A container with a file system of its own has had all of its space from the start. */
+    @Override
+    public Map<String, DiskPressureGuard.Amount> measure() throws InstanceException {
+        return measure(instance -> !disks.confines(instance));
+    }
+
+    /** Returns the size and the number of the files of the selected containers, by instance id. Slow. */
+    public Map<String, DiskPressureGuard.Amount> measure(Predicate<String> selected) throws InstanceException {
+        return access.call("to measure the disk usage of containers", docker -> {
+            Map<String, DiskPressureGuard.Amount> all = new TreeMap<>();
+            for (JsonNode each : docker.containersOf(node).query("all", true).json()) {
+                String instance = DockerEngine.instanceOf(each);
+                if (selected.test(instance) && !disks.isUnavailable(instance)) {
+                    all.put(instance, measure(instance, docker.inspect(instance)));
+                }
+            }
+            return all;
+        });
+    }
+
+    private DiskPressureGuard.Amount measure(String instance, JsonNode container) throws IOException {
+        long pid = container.at("/State/Pid").asLong(0);
+        List<String> paths = new ArrayList<>(runtimeFiles(container));
+        if (disks.confines(instance)) {
+            disks.directories(instance).forEach(path -> paths.add(path.toString()));
+        } else {
+            paths.add(upperDirectory(container).orElse("/proc/%d/root/".formatted(pid)));
+        }
+        ContainerRoots.anonymousVolumes(container).values().stream()
+                .filter(data -> !Files.isSymbolicLink(data.resolveSibling("")))
+                .forEach(data -> paths.add(data.toString()));
+        long deleted = pid == 0 || disks.confines(instance)
+                ? 0
+                : deletedBytes(container.required("Id").asString());
+        return new DiskPressureGuard.Amount(du("-B1", paths) + deleted, du("--inodes", paths));
+    }
+
+    /** Returns the files that the engine has generated for a container, and has mounted writable. */
+    private static List<String> runtimeFiles(JsonNode container) {
+        String hostname = container.path("HostnamePath").asString("");
+        return Stream.of("hostname", "hosts", "resolv.conf", ".containerenv")
+                .map(Path.of(hostname)::resolveSibling)
+                // An instance may mount a file of its own there.
+                .filter(file -> hostname.contains(container.required("Id").asString()) && Files.isRegularFile(file))
+                .map(Path::toString)
+                .toList();
+    }
+
+    /** Kills the containers whose generated files take more bytes, empties those files, and returns the instances. */
+    Set<String> emptyRuntimeFilesOver(long bytes) throws InstanceException {
+        Map<String, List<String>> oversized = access.call("to measure the files of containers", docker -> {
+            Map<String, List<String>> found = new TreeMap<>();
+            for (JsonNode each : docker.containersOf(node).query("all", true).json()) {
+                String instance = DockerEngine.instanceOf(each);
+                List<String> files = disks.isUnavailable(instance) ? List.of() : runtimeFiles(docker.inspect(instance));
+                if (!files.isEmpty() && du("-B1", files) > bytes) {
+                    found.put(instance, files);
+                }
+            }
+            return found;
+        });
+        for (Map.Entry<String, List<String>> each : oversized.entrySet()) {
+            kill(each.getKey());
+            programs.tryRun(Stream.concat(Stream.of("truncate", "-cs0"), each.getValue().stream())
+                    .toArray(String[]::new));
+        }
+        return oversized.keySet();
+    }
+
+    /** Files that vanish meanwhile make du fail, but its total is still right. */
+    private long du(String unit, List<String> paths) throws IOException {
+        return number("du -scx \"$@\" 2>/dev/null | tail -n 1", Stream.concat(Stream.of(unit), paths.stream()));
+    }
+
+    /** A deleted file keeps its blocks for as long as it is open. */
+    private long deletedBytes(String container) throws IOException {
+        List<String> threads = new ControlGroups(Path.of("/sys/fs/cgroup")).threads(container);
+        String script = """
+                find -L "$@" -maxdepth 1 -type f -links 0 -printf '%i %b\\n' 2>/dev/null |
+                    awk '!seen[$1]++ { sum += $2 } END { printf "%.0f", sum }'
+                """;
+        return threads.isEmpty()
+                ? 0
+                : BLOCK_BYTES * number(script, threads.stream().map("/proc/%s/fd"::formatted));
+    }
+
+    private long number(String script, Stream<String> arguments) throws IOException {
+        return KernelFiles.numbers(
+                programs.output(Stream.concat(Stream.of("sh", "-c", script, "sh"), arguments)
+                        .toArray(String[]::new)),
+                0,
+                1)[0];
+    }
+
+    /** The engine may need disk space to stop a container, so this sends the signal itself. */
+    @Override
+    public void kill(String instance) throws InstanceException {
+        long pid = access.call(
+                "to inspect the container",
+                docker -> docker.inspect(instance).at("/State/Pid").asLong(0));
+        if (pid > 1) {
+            ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
+        }
+    }
+}
