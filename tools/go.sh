@@ -17,27 +17,51 @@ need_go() {
     [ -x "$home/bin/go" ] && echo "$home/bin/go"
 }
 
-# go_build FOLDER PACKAGE OUTPUT [ARCHITECTURE]: the output appears whole or not at all.
+# with_go_settings COMMAND...: all Go commands get the same settings, and so share Go's build cache.
+# The programs are stripped, so the compiler need not write debug data. It collects its garbage less
+# often. Decision 113 has the figures.
+with_go_settings() {
+    GOFLAGS="-buildvcs=false -trimpath -gcflags=all=-dwarf=false ${GOFLAGS:-}" GOWORK=off \
+        CGO_ENABLED=0 GOGC=400 GOMEMLIMIT=700MiB "$@"
+}
+
+# vendor_xray: puts the VPN core's libraries into go/xray/vendor, with hooks.patch applied. The core
+# does not compile without that, so no build can lack the hooks (decision 115).
+vendor_xray() (
+    cd "$root/go/xray" && exec 9<. && flock 9 || exit 1
+    version=$({ cat go.mod go.sum hooks.patch && grep -ho '"[a-z.]*\.[a-z]*/[^ ]*"$' ./*.go |
+        sort -u; } | sha256sum)
+    [ "$(cat vendor/.version 2>/dev/null)" != "$version" ] || exit 0
+    go=$(need_go) || exit 1
+    output=$(with_go_settings "$go" mod vendor 2>&1 && cd vendor &&
+        if have patch; then patch -p1 -F0; else GIT_DIR=none git apply; fi <../hooks.patch 2>&1) ||
+        { tail -n 20 <<<"$output" >&2 && exit 1; }
+    echo "$version" >vendor/.version
+)
+
+# go_build FOLDER PACKAGE OUTPUT [ARCHITECTURE [FLAG...]]: the output appears whole or not at all.
 go_build() {
     local go
     go=$(need_go) && mkdir -p "${3%/*}" || return 1
-    GOOS=linux GOARCH=${4:-$(machine)} CGO_ENABLED=0 GOWORK=off timeout 1800 "$go" build -C "$1" \
-        -buildvcs=false -trimpath -ldflags='-s -w -buildid=' -o "$3.$$" "$2" >"$3.log" 2>&1 \
-        </dev/null && mv "$3.$$" "$3" && return 0
+    GOOS=linux GOARCH=${4:-$(machine)} with_go_settings timeout --foreground 1800 nice "$go" build \
+        -C "$1" "${@:5}" -ldflags='-s -w -buildid=' -o "$3.$$" "$2" >"$3.log" 2>&1 </dev/null &&
+        mv "$3.$$" "$3" && return 0
     tail -n 20 "$3.log" >&2
     return 1
 }
 
 # need_go_program FOLDER NAME [ARCHITECTURE]: prints where the program from go/FOLDER is. It is
-# built once for each version of its sources.
+# built once for each version of its sources, which do not include its tests.
 need_go_program() {
-    local arch=${3:-$(machine)} program
-    program=$(cache_dir)/$1-$(cat "$root/go/$1"/* | sha256sum | cut -c-12)-$arch/$2
+    local arch=${3:-$(machine)} program version
+    version=$(printf '%s\0' "$root/go/$1"/* | grep -zEv '(_test\.go|/vendor|/testdata)$' |
+        xargs -0 cat | sha256sum)
+    program=$(cache_dir)/$1-${version:0:12}-$arch/$2
     [ -x "$program" ] || {
-        say "building $2 for $arch (Go module proxy; takes up to two minutes)"
-        go_build "$root/go/$1" . "$program" "$arch"
-    } || die "Cannot build $2. Check that this machine reaches the Go module proxy" \
-        "(or set GOPROXY), or install a package of Covey instead."
+        say "  compiling $2 for $arch (Go module proxy)"
+        { [ "$1" != xray ] || vendor_xray; } && go_build "$root/go/$1" . "$program" "$arch"
+    } || die "Cannot build $2: see above. If a download failed, check that this machine reaches" \
+        "the Go module proxy, or set GOPROXY."
     echo "$program"
 }
 

@@ -14,13 +14,14 @@ import (
 
 // revision rises with each release that gives the core something which an agent depends on. A core
 // outlives an upgrade, and the agent restarts it only when it needs a higher revision.
-const revision = 1
+const revision = 2
 
 const (
 	agentTimeout     = 10 * time.Second
 	maxRequestBytes  = 256 << 10
 	maxListedClients = 80_000 // the agent reads at most 16 MiB
 	maxWaitingEvents = 8192
+	maxListedHolders = 10
 )
 
 // request is the one message that the agent sends on a connection to the control socket.
@@ -31,13 +32,16 @@ type request struct {
 	Exits    exitPolicy    `json:"exits"`    // for configureExits
 	Outbound string        `json:"outbound"` // for probeExit
 	URL      string        `json:"url"`      // for probeExit
+	Bytes    int64         `json:"bytes"`    // for setMemory
 }
 
 // response is sent once the action is done. A request that is not understood gets none.
 type response struct {
 	Revision int            `json:"revision"`
-	Clients  []clientStatus `json:"clients"` // for list
-	Passed   bool           `json:"passed"`  // for probeExit
+	Clients  []clientStatus `json:"clients"`  // for list
+	Passed   bool           `json:"passed"`   // for probeExit
+	Capacity int            `json:"capacity"` // for top
+	Holdings []holding      `json:"holdings"` // for top
 }
 
 type clientStatus struct {
@@ -50,6 +54,19 @@ type event struct {
 	clientID
 	Target   string `json:"target"`   // such as tcp:example.org:443
 	Outbound string `json:"outbound"` // the tag that the routing rules chose
+}
+
+// incident reports a client that would have harmed the others. It is sent like an event.
+type incident struct {
+	Kind string `json:"incident"` // "panic" or "overload"
+	holding
+}
+
+// holding says how many connections a user or a network has.
+type holding struct {
+	Account     string `json:"account,omitempty"` // if the client has logged in
+	Network     string `json:"network,omitempty"` // if it has not
+	Connections int    `json:"connections"`
 }
 
 // listenForRequests serves the control socket in the background. Its directory must be private.
@@ -96,6 +113,10 @@ func answer(conn net.Conn, t *tracker) {
 		t.speeds.byUser.Clear()
 	case "setSpeedLimits":
 		t.speeds.set(asked.Megabits)
+	case "top":
+		result.Capacity, result.Holdings = t.guard.slots.holdings(maxListedHolders)
+	case "setMemory":
+		t.guard.setMemory(asked.Bytes)
 	default:
 		return
 	}
@@ -104,8 +125,8 @@ func answer(conn net.Conn, t *tracker) {
 
 // startReporter returns a function that sends an event to the agent without waiting. Events are
 // dropped while the agent is away or far behind, because users must be served without it.
-func startReporter(path string) func(event) {
-	waiting := make(chan *event, maxWaitingEvents)
+func startReporter(path string) func(any) {
+	waiting := make(chan any, maxWaitingEvents)
 	go func() {
 		var conn net.Conn
 		for next := range waiting {
@@ -117,16 +138,16 @@ func startReporter(path string) func(event) {
 			}
 		}
 	}()
-	return func(next event) {
+	return func(next any) {
 		select {
-		case waiting <- &next:
+		case waiting <- next:
 		default:
 		}
 	}
 }
 
 // send closes the connection if it fails, because part of a line may have been written.
-func send(conn net.Conn, next *event) bool {
+func send(conn net.Conn, next any) bool {
 	conn.SetWriteDeadline(time.Now().Add(agentTimeout))
 	if json.NewEncoder(conn).Encode(next) != nil {
 		conn.Close()

@@ -26,6 +26,7 @@ import (
 type checkedDispatcher struct {
 	dispatcher.DefaultDispatcher
 	exits *exits
+	guard *guard
 }
 
 func (d *checkedDispatcher) Dispatch(
@@ -44,6 +45,11 @@ func (d *checkedDispatcher) DispatchLink(
 		return errors.New("invalid destination")
 	}
 	identifyHysteriaUser(ctx)
+	release := d.guard.takeStream(ctx, *link)
+	if release == nil {
+		return errOverloaded
+	}
+	defer release()
 	routeByServerName(ctx, link, to)
 	return d.DefaultDispatcher.DispatchLink(withNameFallback(d.exits.withSniffing(ctx), to), to, link)
 }
@@ -58,7 +64,9 @@ func init() {
 // newTrackedInstance puts a tracker between Xray's dispatcher and its outbounds. Every TCP
 // connection, multiplexed stream and UDP session of every protocol passes that point after its
 // login and its routing.
-func newTrackedInstance(config *core.Config, report func(event)) (*core.Instance, *tracker, error) {
+func newTrackedInstance(
+	config *core.Config, g *guard, report func(any),
+) (*core.Instance, *tracker, error) {
 	for i, part := range config.App {
 		if part.Type == serial.GetMessageType(&dispatcher.Config{}) {
 			config.App[i] = serial.ToTypedMessage(&emptypb.Empty{})
@@ -76,13 +84,14 @@ func newTrackedInstance(config *core.Config, report func(event)) (*core.Instance
 	e.configure(exitPolicy{})
 	t := &tracker{
 		exits:    e,
+		guard:    g,
 		accounts: newAccounts(instance.GetFeature(inbound.ManagerType()).(inbound.Manager)),
 		report:   report,
 		clients:  map[clientID]*client{},
 		tunnels:  map[tunnel]clientID{},
 	}
 	d := instance.GetFeature(routing.DispatcherType()).(*checkedDispatcher)
-	d.exits = e
+	d.exits, d.guard = e, g
 	router := exitRouter{instance.GetFeature(routing.RouterType()).(routing.Router), e}
 	return instance, t, d.Init(
 		&dispatcher.Config{},
@@ -125,8 +134,7 @@ func (h trackedOutbound) Dispatch(ctx context.Context, link *transport.Link) {
 		handler = h.all.route(ctx)
 	}
 	if handler == nil {
-		common.Interrupt(link.Reader)
-		common.Interrupt(link.Writer)
+		interrupt(*link)
 		return
 	}
 	t.serve(ctx, link, t.exits.guard(handler))

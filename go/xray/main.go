@@ -1,6 +1,7 @@
-// Command xray is Covey's VPN core: the unmodified Xray library, with one addition. Under the
+// Command xray is Covey's VPN core: the Xray library, with two additions. Under the
 // command "serve", every connection passes through a tracker that knows its user, can close it,
-// and counts its bytes while the kernel forwards them (docs/decisions/0098).
+// and counts its bytes while the kernel forwards them (docs/decisions/0098). A guard keeps one
+// client from harming the others (docs/decisions/0115).
 //
 // The command "run" is plain Xray, which Covey uses as a client. The command "check-site" tests a
 // masquerade site. The other commands are Xray's own.
@@ -35,7 +36,9 @@ func serveCommand() *base.Command {
 	control := command.Flag.String("control", "", "the Unix socket on which to take requests")
 	events := command.Flag.String("events", "", "the Unix socket to which to report connections")
 	command.Run = func(*base.Command, []string) {
-		instance, tracker, err := newTrackedInstance(load(*config), startReporter(*events))
+		report := startReporter(*events)
+		guard := installGuard(func(found incident) { report(found) }, os.Stderr, reportInterval)
+		instance, tracker, err := newTrackedInstance(load(*config), guard, report)
 		check(err)
 		check(listenForRequests(*control, tracker))
 		runUntilSignal(instance)
@@ -84,6 +87,8 @@ func runUntilSignal(instance *core.Instance) {
 	defer instance.Close()
 	debug.FreeOSMemory()
 	<-signals
+	// The agent raises an alarm for an exit without this line.
+	fmt.Fprintln(os.Stderr, "Stopped by a signal.")
 }
 
 func check(err error) {

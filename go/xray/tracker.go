@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/xtls/xray-core/common"
 	"github.com/xtls/xray-core/common/protocol"
 	"github.com/xtls/xray-core/common/session"
 	"github.com/xtls/xray-core/features/outbound"
@@ -49,7 +48,8 @@ type tracker struct {
 	accounts *accounts
 	exits    *exits
 	speeds   speedLimits
-	report   func(event)
+	guard    *guard
+	report   func(any)
 
 	mutex   sync.Mutex
 	clients map[clientID]*client
@@ -195,8 +195,7 @@ func (c *connection) close() {
 	}
 	release := sync.OnceFunc(func() {
 		c.cancel()
-		common.Interrupt(c.link.Reader)
-		common.Interrupt(c.link.Writer)
+		interrupt(c.link)
 	})
 	// The client's side ends first, or the client would take this for the end of a complete stream.
 	// The transports over HTTP can wait there for a client that does not read.

@@ -16,7 +16,7 @@ final class RepositoryFiles {
     static final Path ROOT = Path.of(System.getProperty("covey.root", "..")).toAbsolutePath();
 
     private static final Set<String> SKIPPED =
-            Set.of(".git", "target", "build", "node_modules", ".idea", ".vscode", "test-results");
+            Set.of(".git", "target", "build", "node_modules", "vendor", ".idea", ".vscode", "test-results");
 
     private static final List<Path> FILES = walk();
 
