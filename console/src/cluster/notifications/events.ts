@@ -8,6 +8,7 @@ const ENDS_WITH_ITS_CAUSE: ReadonlySet<string> = new Set([
   "clock_offset",
   "cluster_state",
   "cluster_warning",
+  "core_overloaded",
   "core_restarted",
   "degraded",
   "disk_full",

@@ -1,5 +1,6 @@
 package dev.covey.agent.vpn;
 
+import dev.covey.runtime.task.ExponentialBackoff;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -8,17 +9,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param retryAt monotonic nanoseconds
  */
-record InboundFailure(String why, Duration pause, long retryAt) {
+record InboundFailure(String why, int earlierFailures, long retryAt) {
 
-    static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    static final ExponentialBackoff BACKOFF = new ExponentialBackoff(Duration.ofMillis(500), Duration.ofSeconds(30));
 
     /** Returns the next failure; {@code before} is null for the first. */
     static InboundFailure after(@Nullable InboundFailure before, String why, long now) {
-        Duration pause = before == null ? FIRST_PAUSE : before.pause.multipliedBy(2);
-        if (pause.compareTo(MAX_PAUSE) > 0) {
-            pause = MAX_PAUSE;
-        }
-        return new InboundFailure(why, pause, now + pause.toNanos());
+        int earlier = before == null ? 0 : before.earlierFailures + 1;
+        return new InboundFailure(
+                why, earlier, now + BACKOFF.withoutJitter(earlier).toNanos());
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -104,6 +105,22 @@ final class OpenInbounds {
             }
         }
         change(id, openInbound, leaving, coming);
+    }
+
+    /** Returns a view of the users that an inbound has; none if it is not open. */
+    Set<Long> users(String id) {
+        OpenInbound openInbound = byId.get(id);
+        return openInbound == null ? Set.of() : openInbound.users.keySet();
+    }
+
+    /** Removes those users in {@code among} whose present credential is not admitted, and adds nobody. */
+    void revoke(String id, Map<Long, String> admitted, Set<Long> among) throws DriverException {
+        OpenInbound openInbound = Objects.requireNonNull(byId.get(id));
+        List<Long> leaving = among.stream()
+                .filter(openInbound.users::containsKey)
+                .filter(number -> !Objects.equals(openInbound.users.get(number), admitted.get(number)))
+                .toList();
+        change(id, openInbound, leaving, Map.of());
     }
 
     private void change(String id, OpenInbound openInbound, List<Long> leaving, Map<Long, String> coming)

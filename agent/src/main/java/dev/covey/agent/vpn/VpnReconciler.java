@@ -8,6 +8,7 @@ import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.PortLayout;
 import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.v1.ItemStatus;
 import java.time.Duration;
 import java.util.Comparator;
@@ -25,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles the VPN core's inbounds and users with this worker's desired state. Each step applies the changes that
- * were just saved, removing users before adding any. Failures are retried with exponential backoff. Not thread-safe.
+ * were just saved, and removes users before anything that can be slow or fail. Failures are retried with exponential
+ * backoff. Not thread-safe.
  */
 public final class VpnReconciler implements DesiredStateWriter.Follower {
 
@@ -64,6 +66,7 @@ public final class VpnReconciler implements DesiredStateWriter.Follower {
 
         long clusterMillis = time.millis();
         expire(clusterMillis);
+        revoke(clusterMillis);
         Map<String, ItemStatus> statuses = new TreeMap<>();
         try {
             if (hasWork()) {
@@ -103,6 +106,38 @@ public final class VpnReconciler implements DesiredStateWriter.Follower {
             synced.clear();
         }
         dirtyUsers.addAll(table.expire(clusterMillis));
+    }
+
+    /** Returns whether assignments have an account that has not expired. Any thread may call it. */
+    public static boolean isAssigned(DesiredState desired, long account, long clusterMillis) {
+        return desired.get(AccountNumbers.ITEM_PREFIX + account)
+                .filter(item -> !AssignedUser.of(item.getUser()).expired(clusterMillis))
+                .isPresent();
+    }
+
+    /** The old listener of an inbound serves on while its change fails, so this ignores the backoff. */
+    private void revoke(long clusterMillis) {
+        for (AssignedInbound inbound : table.inbounds().values()) {
+            try {
+                revoke(inbound, clusterMillis);
+            } catch (DriverException e) {
+                LOG.debug("cannot remove users from inbound {} yet", inbound.id(), e);
+                needsRefresh = true;
+            }
+        }
+    }
+
+    private void revoke(AssignedInbound inbound, long clusterMillis) throws DriverException {
+        Set<Long> present = inbounds.users(inbound.id());
+        AssignedInbound before = synced.get(inbound.id());
+        if (present.isEmpty() || inbound.inbound().isEmpty()) {
+            return;
+        }
+        if (before != null && before.admitsSameUsers(inbound)) {
+            inbounds.revoke(inbound.id(), changedCredentials(inbound, clusterMillis), dirtyUsers);
+        } else {
+            inbounds.revoke(inbound.id(), table.admitted(inbound, clusterMillis), present);
+        }
     }
 
     private void syncWithCore(String running) throws DriverException {
@@ -238,7 +273,7 @@ public final class VpnReconciler implements DesiredStateWriter.Follower {
         }
 
         boolean coreless = core.isEmpty() && !statuses.isEmpty();
-        return coreless ? shorter(sleep, InboundFailure.FIRST_PAUSE) : sleep;
+        return coreless ? shorter(sleep, InboundFailure.BACKOFF.first()) : sleep;
     }
 
     private static Duration shorter(Duration a, Duration b) {

@@ -23,6 +23,7 @@ final class FakeVpn implements VpnDriver {
     final Set<Integer> takenPorts = new HashSet<>();
     boolean mayHaveOrphanedCore;
     boolean ensured;
+    boolean routingFails;
     private int starts = 1;
     private String missing = "";
 
@@ -73,6 +74,13 @@ final class FakeVpn implements VpnDriver {
         }
         inbounds.put(inbound.id(), inbound);
         users.put(inbound.id(), new HashMap<>(admitted));
+    }
+
+    @Override
+    public void route(Collection<InboundConfig> all) throws DriverException {
+        if (routingFails) {
+            throw new DriverException("The rules were refused.");
+        }
     }
 
     @Override

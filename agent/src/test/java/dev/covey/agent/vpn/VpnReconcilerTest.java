@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class VpnReconcilerTest {
 
@@ -113,6 +115,24 @@ final class VpnReconcilerTest {
         assertThat(vpn.takeCalls()).containsExactly("expel a [2]");
         step();
         assertThat(vpn.takeCalls()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void usersAreRemovedWhileTheChangeOfTheirInboundFails(boolean inRouting) {
+        want(inbound("a", 443, "r1"), user(1), user(2), user(3));
+        step();
+        vpn.takenPorts.add(444);
+        vpn.routingFails = inRouting;
+        want(inbound("a", 444, "r1"));
+        step();
+        assertThat(states()).containsValue(ItemStatus.State.FAILED);
+
+        remove("user/1");
+        want(user(2, "r2"));
+        step();
+
+        assertThat(vpn.of("a")).containsOnlyKeys(3L);
     }
 
     @Test

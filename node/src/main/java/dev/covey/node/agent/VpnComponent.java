@@ -1,8 +1,10 @@
 package dev.covey.node.agent;
 
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.MemoryBudget;
 import dev.covey.agent.platform.requests.NodeTask;
 import dev.covey.agent.platform.session.ProbeRunner;
+import dev.covey.agent.vpn.BlockedUsers;
 import dev.covey.agent.vpn.VpnReconciler;
 import dev.covey.agent.vpn.driver.AddressLimiter;
 import dev.covey.agent.vpn.driver.VpnDriver;
@@ -44,9 +46,18 @@ final class VpnComponent implements AgentProduct {
                 stack.add(new UsageJournal(node.directory().agent().resolve("journal")));
         // The driver reports a missing program without stopping the node.
         Path program = XrayLocator.find().orElse(Path.of("xray"));
+        BlockedUsers blocked = new BlockedUsers(node.directory().blocks(), core.report());
+        stack.add(new StepLoop("blocked-users", blocked, node.clock())).start();
+        MemoryBudget memory = MemoryBudget.ofMachine();
         driver = new XrayDriver(
                 new XraySettings(
-                        program, node.directory().vpnCore(), node.node().ports().own()),
+                        program,
+                        node.directory().vpnCore(),
+                        node.node().ports().own(),
+                        () -> memory.usableBytes(hasDatabase()),
+                        account -> !blocked.contains(account)
+                                && VpnReconciler.isAssigned(
+                                        desired, account, node.clusterTime().millis())),
                 core.host(),
                 node.clock(),
                 node.ids(),
@@ -82,6 +93,11 @@ final class VpnComponent implements AgentProduct {
                 node.clock()));
         desired.onChange(listening::wake);
         listening.start();
+    }
+
+    /** A worker can become a master while its agent runs. */
+    private boolean hasDatabase() {
+        return node.store().holdsMasterKeys() || node.node().witness();
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class ReportSocket implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         try {
             server.close();
             for (SocketChannel each : open) {
@@ -65,17 +65,23 @@ public final class ReportSocket implements AutoCloseable {
     private void accept() {
         while (server.isOpen()) {
             try {
-                SocketChannel channel = server.accept();
-                if (open.size() >= MAX_CONNECTIONS) {
-                    channel.close();
-                } else {
-                    open.add(channel);
-                    executor.execute(() -> serve(channel));
-                }
+                admit(server.accept());
             } catch (IOException e) {
                 LOG.debug("cannot accept a connection", e);
                 TaskRunner.pause(AFTER_FAILURE); // avoids spinning when file descriptors run out
             }
+        }
+    }
+
+    /**
+     * A daemon reconnects at once when {@link #close} ends its connection, and a waiting accept may still return it.
+     */
+    private synchronized void admit(SocketChannel channel) throws IOException {
+        if (!server.isOpen() || open.size() >= MAX_CONNECTIONS) {
+            channel.close();
+        } else {
+            open.add(channel);
+            executor.execute(() -> serve(channel));
         }
     }
 

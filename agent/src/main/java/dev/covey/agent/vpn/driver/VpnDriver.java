@@ -20,6 +20,9 @@ public interface VpnDriver {
     /** The user number of probes. The core answers this user itself, and readings leave it out. */
     long PROBE_USER = 0;
 
+    /** The core answers every user's request for this name itself, with HTTP 403 (RFC 6761 reserves the name). */
+    String PROBE_HOST = "probe.invalid";
+
     /**
      * The user number of the previous hop of a chain. Readings leave it out, because the entry has counted its bytes.
      */

@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.probe;
 
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.ProbeRunner;
+import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundEndpoint;
@@ -68,7 +69,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(300);
 
     private static final int MAX_TARGETS = 256;
-    private static final byte[] REQUEST = Json.utf8("HEAD / HTTP/1.1\r\nHost: probe.invalid\r\n\r\n");
+    private static final byte[] REQUEST = Json.utf8("HEAD / HTTP/1.1\r\nHost: " + VpnDriver.PROBE_HOST + "\r\n\r\n");
     private static final byte[] EXPECTED = Json.utf8("HTTP/1.1 403");
 
     private final ProbeClient client;
@@ -246,7 +247,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         return outcome;
     }
 
-    private static ProbeOutcome request(UnixDomainSocketAddress socket) throws IOException {
+    static ProbeOutcome request(UnixDomainSocketAddress socket) throws IOException {
         SocketChannel channel;
         try {
             channel = SocketChannel.open(socket);

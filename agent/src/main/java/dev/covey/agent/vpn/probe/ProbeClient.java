@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,11 @@ final class ProbeClient {
             TaskRunner.pause(START_POLL);
         }
         throw new IOException("see " + daemon.log());
+    }
+
+    /** Returns the process that {@link #ensure} has started. */
+    Process process() {
+        return Objects.requireNonNull(process);
     }
 
     boolean isRunning() {

@@ -5,9 +5,11 @@ import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.xray.v1.Core;
 import dev.covey.agent.vpn.xray.v1.TypedMessage;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.ProgramResult;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -27,11 +29,9 @@ final class ConfigCompiler {
     private static final int KILLED = 128 + 9;
 
     private final Path binary;
-    private final TaskRunner tasks;
 
-    ConfigCompiler(Path binary, TaskRunner tasks) {
+    ConfigCompiler(Path binary) {
         this.binary = binary;
-        this.tasks = tasks;
     }
 
     Core.InboundHandlerConfig listener(Map<String, Object> config) throws DriverException {
@@ -66,21 +66,16 @@ final class ConfigCompiler {
 
     /** The result comes on standard error, because the program logs to standard output. */
     private byte[] run(byte[] json) throws IOException, DriverException {
-        Process process = new ProcessBuilder(
+        ProgramResult result = ExternalProgram.of(
                         binary.toString(), "convert", "pb", "-outpbfile", "/proc/self/fd/2", "stdin:")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        TaskRunner.Cancel timeout = tasks.after(TIMEOUT, process::destroyForcibly);
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(json);
-        }
-        byte[] compiled = process.getErrorStream().readAllBytes();
-        int exit = process.onExit().join().exitValue();
-        timeout.cancel();
+                .input(json)
+                .outputTo(Redirect.DISCARD)
+                .errorsTo(Redirect.PIPE)
+                .run(TimeLimit.of(TIMEOUT));
+        int exit = result.exitCode();
         if (exit == KILLED) {
             throw new DriverException(
-                    "The VPN core did not translate its settings within %d s, or was killed. The machine may be overloaded."
-                            .formatted(TIMEOUT.toSeconds()));
+                    "The VPN core was killed while it translated its settings. The machine may lack memory.");
         }
         if (exit != 0) {
             // Its message may quote a key.
@@ -88,6 +83,6 @@ final class ConfigCompiler {
                     + exit
                     + ". Install the Xray version that this release requires.");
         }
-        return compiled;
+        return result.bytes();
     }
 }

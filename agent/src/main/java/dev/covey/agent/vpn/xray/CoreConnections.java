@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  * defines the messages. Blocking and thread-safe.
  */
 record CoreConnections(CoreHome home) {
-    private static final int REVISION = 1;
+    private static final int REVISION = 2;
 
     /** Returns the clients that have had a connection in the last ten seconds, and how long each has been idle. */
     Map<CoreClient, Duration> clients() throws DriverException {
@@ -41,6 +41,23 @@ record CoreConnections(CoreHome home) {
     /** Returns whether the core has all that this agent may need. That of 0.1.0 does not. */
     boolean isCurrent() throws DriverException {
         return ask(Map.of("action", "list")).path("revision").asInt(0) >= REVISION;
+    }
+
+    /** Sets the memory that the core may use, from which it derives its number of connections. */
+    void setMemory(long bytes) throws DriverException {
+        ask(Map.of("action", "setMemory", "bytes", bytes));
+    }
+
+    CoreLoad load() throws DriverException {
+        JsonNode answer = ask(Map.of("action", "top"));
+        return new CoreLoad(
+                answer.path("capacity").asLong(0),
+                answer.path("holdings")
+                        .valueStream()
+                        .map(each -> new CoreLoad.Holding(
+                                CoreAlerts.client(each),
+                                each.path("connections").asInt(0)))
+                        .toList());
     }
 
     void clearSpeedLimits() throws DriverException {

@@ -20,6 +20,11 @@ record CoreHome(Path directory, ManagedDaemon daemon, SocketDirectory sockets) {
         return directory.resolve("config.json");
     }
 
+    /** The core's last output before its latest crash. */
+    Path crashTrace() {
+        return directory.resolve("crash.txt");
+    }
+
     Path epoch() {
         return directory.resolve("epoch");
     }

@@ -1,5 +1,6 @@
 package dev.covey.agent.vpn.xray;
 
+import dev.covey.agent.platform.host.MemoryBudget;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -98,7 +99,12 @@ final class CoreProcess {
                     "-config=" + home.config(),
                     "-control=" + CoreHome.CONTROL_IN_CORE,
                     "-events=" + CoreHome.EVENTS_IN_CORE);
-            Process process = home.daemon().start(binary, arguments, Map.of());
+            Process process = home.daemon()
+                    .start(
+                            binary,
+                            arguments,
+                            Map.of(),
+                            "MemoryMax=" + MemoryBudget.ofMachine().hardLimitBytes());
             return new Running(epoch, process.toHandle(), process::isAlive, List.of(), false);
         } catch (IOException | ProblemException e) {
             throw new DriverException("The VPN core cannot be started: " + e.getMessage(), e);

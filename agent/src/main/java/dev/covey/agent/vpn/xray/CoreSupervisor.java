@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
@@ -30,19 +31,21 @@ final class CoreSupervisor {
 
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration STEADY = Duration.ofMinutes(1);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    private static final ExponentialBackoff BACKOFF =
+            new ExponentialBackoff(Duration.ofMillis(200), Duration.ofSeconds(10));
 
     private final CoreProcess processes;
     private final CoreHome home;
+    private final CoreAlerts alerts;
     private final TaskRunner tasks;
     private final Clock clock;
     private final EventLoopGroup group;
 
     private volatile @Nullable CoreHandle handle;
+    private volatile @Nullable CoreHandle killed;
     private volatile String problem = "";
     private volatile Runnable listener = () -> {};
-    private Duration pause = FIRST_PAUSE;
+    private int failures;
     private long notBefore = Long.MIN_VALUE;
 
     /** A running core and its API client. */
@@ -53,9 +56,10 @@ final class CoreSupervisor {
         }
     }
 
-    CoreSupervisor(CoreProcess processes, CoreHome home, TaskRunner tasks, Clock clock) {
+    CoreSupervisor(CoreProcess processes, CoreHome home, CoreAlerts alerts, TaskRunner tasks, Clock clock) {
         this.processes = processes;
         this.home = home;
+        this.alerts = alerts;
         this.tasks = tasks;
         this.clock = clock;
         this.group = new MultiThreadIoEventLoopGroup(
@@ -112,6 +116,7 @@ final class CoreSupervisor {
 
     /** Kills a core; it is started again by the next {@link #ensureRunning}. */
     void kill(CoreHandle victim) {
+        killed = victim;
         victim.core().process().destroyForcibly();
     }
 
@@ -130,19 +135,20 @@ final class CoreSupervisor {
     private void died(CoreHandle dead, long now) {
         problem = "The VPN core exited and is being restarted. Last log line: " + processes.lastLogLine();
         LOG.warn(problem);
+        if (!dead.equals(killed)) {
+            alerts.exited(dead.core().staleProgram());
+        }
         dead.api().close();
         handle = null;
         if (now - dead.since() > STEADY.toNanos()) {
-            pause = FIRST_PAUSE;
+            failures = 0;
         } else {
             delay(now);
         }
     }
 
     private void delay(long now) {
-        notBefore = now + pause.toNanos();
-        Duration doubled = pause.multipliedBy(2);
-        pause = doubled.compareTo(MAX_PAUSE) < 0 ? doubled : MAX_PAUSE;
+        notBefore = now + BACKOFF.withoutJitter(failures++).toNanos();
     }
 
     private CoreHandle adoptOrStart(long now) throws DriverException {

@@ -3,6 +3,7 @@ package dev.covey.agent.vpn.xray;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.LocalSite;
 import dev.covey.agent.vpn.driver.PortLayout;
+import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
@@ -49,6 +50,7 @@ final class RoutingRules {
             blockVacantAccounts(source);
             block(source, source.inbound().egress().blocked());
         }
+        add(Map.of("domain", exactly(Stream.of(VpnDriver.PROBE_HOST))), BaseConfig.PROBE);
         exits.outbounds().forEach(via -> use(via.outbound()));
         List<CoreExits.Routed> routed = exits.routed();
         sources.stream()

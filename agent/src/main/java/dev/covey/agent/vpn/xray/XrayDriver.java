@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ public final class XrayDriver implements VpnDriver {
     private static final int MAX_SHADOWSOCKS_USERS = 20_000;
 
     private static final Duration FILTER_CHECK = Duration.ofSeconds(3);
-    private static final Duration ALERT_LIFETIME = Duration.ofMinutes(10);
+
     private static final int MAX_FAILED_READINGS = 20;
 
     private final CoreHome home;
@@ -70,7 +71,7 @@ public final class XrayDriver implements VpnDriver {
     private final List<OnDemandTimer> timers;
     private final TaskRunner tasks;
     private final CoreSupervisor supervisor;
-    private final AddressEnforcer addresses;
+    private final ClientEnforcer enforcer;
     private final CoreConnections connections;
     private final VacantAccounts vacant;
     private final SpeedLimits speeds = new SpeedLimits();
@@ -78,7 +79,8 @@ public final class XrayDriver implements VpnDriver {
     private final Map<String, Set<CoreTag>> tags = new HashMap<>();
     private final Map<String, Set<Long>> admitted = new HashMap<>();
     private final AtomicBoolean routingStale = new AtomicBoolean();
-    private volatile List<HostAlert> alerts = List.of();
+    private final CoreAlerts alerts;
+    private final LongSupplier memoryBytes;
     private volatile Runnable listener = () -> {};
     /** The core whose last reading found no user online. */
     private volatile String quietCore = "";
@@ -92,12 +94,13 @@ public final class XrayDriver implements VpnDriver {
     private String core = "";
     private boolean coreIsCurrent;
     private int failedReadings;
+    private long sentMemoryBytes;
 
     /** Creates a driver. The core does not start until {@link #ensureRunning}. */
     public XrayDriver(XraySettings settings, HostState host, Clock clock, IdGenerator ids, TaskRunner tasks) {
         this.home = CoreHome.in(settings.home());
         this.processes = new CoreProcess(settings.binary(), home, ids);
-        this.compiler = new ConfigCompiler(settings.binary(), tasks);
+        this.compiler = new ConfigCompiler(settings.binary());
         this.filter = new EgressFilter(host, home.daemon(), home.trafficClasses(), settings.ownPorts());
         this.connections = new CoreConnections(home);
         this.exits = new CoreExits(connections, tasks, this::reroute);
@@ -105,9 +108,11 @@ public final class XrayDriver implements VpnDriver {
         this.log = new ConnectionLog(home.connectionLog(), clock, ConnectionLog.MAX_BYTES);
         this.vacant = new VacantAccounts(ids);
         this.tasks = tasks;
-        this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
+        this.alerts = new CoreAlerts(home, tasks, () -> listener.run());
+        this.memoryBytes = settings.memoryBytes();
+        this.supervisor = new CoreSupervisor(processes, home, alerts, tasks, clock);
 
-        this.addresses = new AddressEnforcer(new AddressLimiter(clock), connections);
+        this.enforcer = new ClientEnforcer(settings.isAssigned(), new AddressLimiter(clock), connections);
         this.timers = List.of(
                 tasks.whileNeeded(ConnectionLog.FLUSH_INTERVAL, log::flush),
                 tasks.whileNeeded(CoreExits.PROBE_INTERVAL, exits::probeAll),
@@ -164,6 +169,7 @@ public final class XrayDriver implements VpnDriver {
         if (!running.equals(core)) {
             coreIsCurrent = process.staleSettings().isEmpty() && connections.isCurrent();
             speeds.reset();
+            sentMemoryBytes = 0;
             core = running;
             tags.clear();
             admitted.clear();
@@ -172,6 +178,7 @@ public final class XrayDriver implements VpnDriver {
         }
         if (coreIsCurrent) {
             speeds.sync(connections);
+            syncMemory();
         }
         needCurrentCoreIf(!speeds.isEmpty() || !exits.isEmpty());
         // A new agent must not replace the rules of a running core before it knows the inbounds.
@@ -180,6 +187,14 @@ public final class XrayDriver implements VpnDriver {
             router.apply(api());
         }
         return running;
+    }
+
+    private void syncMemory() throws DriverException {
+        long bytes = memoryBytes.getAsLong();
+        if (bytes != sentMemoryBytes) {
+            connections.setMemory(bytes);
+            sentMemoryBytes = bytes;
+        }
     }
 
     private void needCurrentCoreIf(boolean needed) {
@@ -191,7 +206,7 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public void assign(String key, Optional<Item> item) {
-        addresses.limiter().assign(key, item);
+        enforcer.limiter().assign(key, item);
         speeds.assign(key, item);
         exits.assign(key, item);
     }
@@ -231,10 +246,13 @@ public final class XrayDriver implements VpnDriver {
         }
     }
 
-    /** Takes the core's report of a new connection. Its destination goes only to the connection log. */
+    /**
+     * Takes the core's report of an incident or a new connection, whose destination goes only to the connection log.
+     */
     private void opened(String report) {
         try {
             JsonNode event = Json.readTree(report.getBytes(StandardCharsets.ISO_8859_1));
+            alerts.reported(event);
             CoreClient.parse(event).ifPresent(client -> {
                 if (!event.path("outbound").asString("").equals(BaseConfig.BLOCK)) {
                     log.record(
@@ -243,7 +261,7 @@ public final class XrayDriver implements VpnDriver {
                             event.path("target").asString(""));
                 }
                 connectedSinceReading = true;
-                addresses.check(client);
+                enforcer.check(client);
             });
         } catch (ProblemException e) {
             LOG.warn("cannot parse a connection event from the core");
@@ -437,7 +455,7 @@ public final class XrayDriver implements VpnDriver {
             failedReadings = 0;
             quietCore = clients.isEmpty() && reading.users().equals(lastCounters) ? reading.core() : "";
             lastCounters = reading.users();
-            addresses.checkActive(clients);
+            enforcer.checkActive(clients);
             processes.trimLog();
             restartIfStale(handle);
             return Optional.of(reading);
@@ -445,7 +463,7 @@ public final class XrayDriver implements VpnDriver {
             LOG.warn("cannot read the core's counters: {}", e.getMessage());
             quietCore = "";
             if (++failedReadings >= MAX_FAILED_READINGS) {
-                LOG.error("the core is not responding; killing it");
+                alerts.raise(HostAlert.Cause.CORE_CRASHED, "The VPN core stopped responding, and was killed.");
                 supervisor.kill(handle);
             }
             return Optional.empty();
@@ -464,20 +482,18 @@ public final class XrayDriver implements VpnDriver {
                 : "The VPN core was restarted because it cannot change these settings while it runs: "
                         + String.join(", ", stale)
                         + ".";
-        LOG.warn(text);
-        alerts = List.of(new HostAlert(HostAlert.Cause.CORE_RESTARTED, text));
-        var _ = tasks.after(ALERT_LIFETIME, () -> alerts = List.of());
+        alerts.raise(HostAlert.Cause.CORE_RESTARTED, text);
         supervisor.kill(handle);
     }
 
     @Override
     public Optional<AddressLimiter> addressLimiter() {
-        return Optional.of(addresses.limiter());
+        return Optional.of(enforcer.limiter());
     }
 
     @Override
     public List<HostAlert> alerts() {
-        return alerts;
+        return alerts.current();
     }
 
     @Override

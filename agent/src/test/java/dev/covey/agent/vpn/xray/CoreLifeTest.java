@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.host.MemoryBudget;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
@@ -13,19 +14,24 @@ import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What becomes of the core itself. */
+@Tag("integration")
 final class CoreLifeTest extends XrayFixture {
 
     @Test
@@ -40,6 +46,7 @@ final class CoreLifeTest extends XrayFixture {
         await().atMost(LONG)
                 .ignoreExceptions()
                 .until(() -> !driver.ensureRunning().equals(first));
+        assertThat(driver.alerts()).singleElement().asString().contains("CORE_CRASHED", "was killed");
         assertThat(driver.served()).isEmpty();
         driver.open(inbound, Map.of(1L, ONE));
         try (VpnClient client = client(inbound, ONE)) {
@@ -70,6 +77,63 @@ final class CoreLifeTest extends XrayFixture {
             driver.removeUsers("a", List.of(1L));
             assertCut(living);
             echo(spared, 10);
+        }
+    }
+
+    @Test
+    void aCrashKeepsItsTraceAndAnOrderlyStopRaisesNothing() throws Exception {
+        String first = driver.ensureRunning();
+        core().destroy();
+        await().atMost(LONG)
+                .ignoreExceptions()
+                .until(() -> !driver.ensureRunning().equals(first));
+        assertThat(driver.alerts()).isEmpty();
+
+        String second = driver.ensureRunning();
+        HostPrograms.system().output("sh", "-c", "kill -ABRT " + core().pid());
+        await().atMost(LONG)
+                .ignoreExceptions()
+                .until(() -> !driver.ensureRunning().equals(second));
+        assertThat(driver.alerts()).singleElement().asString().contains("CORE_CRASHED", "SIGABRT", "crash.txt");
+        assertThat(directory.resolve("core/crash.txt")).content().contains("goroutine");
+    }
+
+    @Test
+    void aUserIsCutWhileNobodyChangesTheCore() throws Exception {
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        driver.open(inbound, Map.of(1L, ONE));
+        try (VpnClient client = client(inbound, ONE);
+                Socket open = client.connect(lab.echo().port())) {
+            echo(open, 10);
+            unassigned = Set.of(1L);
+            driver.read();
+            assertCut(open);
+        }
+    }
+
+    @Test
+    void usersOfASmallMasterAreServedBesideThousandsOfSilentStrangers() throws Exception {
+        memoryBytes = new MemoryBudget(512L << 20).usableBytes(true);
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        driver.open(inbound, Map.of(1L, ONE));
+        List<Socket> silent = new ArrayList<>();
+        try (VpnClient client = client(inbound, ONE);
+                Socket early = client.connect(lab.echo().port())) {
+            echo(early, 10);
+            for (int i = 0; i < 4500; i++) {
+                silent.add(new Socket("127.0.0.1", inbound.port(), InetAddress.ofLiteral("127.0.0.9"), 0));
+            }
+            await().atMost(LONG).until(() -> driver.alerts().toString().contains("a stranger at 127.0.0.9/32"));
+            assertThat(client.works(lab.echo().port())).isTrue();
+            echo(early, 10);
+            System.out.println("The core's peak memory: " + (peakBytes() >> 20) + " MiB");
+            assertThat(peakBytes()).as("without a limit it takes 309 MiB").isLessThan(memoryBytes / 4 * 5);
+        } finally {
+            for (Socket each : silent) {
+                each.close();
+            }
         }
     }
 

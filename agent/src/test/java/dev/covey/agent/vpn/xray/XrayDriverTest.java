@@ -32,9 +32,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What users see: against the real core, with real clients. */
+@Tag("integration")
 final class XrayDriverTest extends XrayFixture {
 
     @Test
@@ -97,8 +99,12 @@ final class XrayDriverTest extends XrayFixture {
                             .filter(load -> load.users().size() == 2)
                             .isPresent());
             CoreHome home = CoreHome.in(directory.resolve("core"));
-            var other =
-                    new CoreSupervisor(new CoreProcess(xray, home, IdGenerator.secure()), home, tasks, Clock.system());
+            var other = new CoreSupervisor(
+                    new CoreProcess(xray, home, IdGenerator.secure()),
+                    home,
+                    new CoreAlerts(home, tasks, () -> {}),
+                    tasks,
+                    Clock.system());
             other.ensureRunning().api().removeUsers(CoreTag.of(inbound).toString(), List.of(1L));
             other.stop(VpnDriver.StopMode.GOES_ON);
             home.sockets().close();

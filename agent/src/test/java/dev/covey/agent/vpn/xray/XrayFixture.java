@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading;
@@ -45,6 +46,8 @@ abstract class XrayFixture {
     TestRealityKeys keys = new TestRealityKeys("", "");
     Lab lab = Lab.NONE;
     Set<Integer> ownPorts = Set.of();
+    long memoryBytes = 1L << 30;
+    volatile Set<Long> unassigned = Set.of();
     VpnDriver driver = Lab.noDriver();
 
     /** What stands around the driver. */
@@ -78,7 +81,8 @@ abstract class XrayFixture {
     }
 
     VpnDriver driver(String home) {
-        XraySettings settings = new XraySettings(xray, directory.resolve(home), ownPorts);
+        XraySettings settings = new XraySettings(
+                xray, directory.resolve(home), ownPorts, () -> memoryBytes, account -> !unassigned.contains(account));
         // Only the latest driver has an agent that repairs its tables.
         host.close();
         host = new HostState(HostPrograms.system(), tasks, Clock.system());
@@ -107,6 +111,14 @@ abstract class XrayFixture {
                 .filter(p -> p.info().commandLine().orElse("").contains(directory + "/core"))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns the largest resident memory that the core has had. */
+    long peakBytes() {
+        String status = KernelFiles.read(Path.of("/proc/" + core().pid() + "/status"));
+        return 1024
+                * KernelFiles.numberAfter(status.replaceAll("\\s", ""), "VmHWM:")
+                        .orElseThrow();
     }
 
     List<VpnClient> clients(InboundConfig inbound, String credential) throws IOException {

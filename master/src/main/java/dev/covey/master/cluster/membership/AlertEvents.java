@@ -10,6 +10,7 @@ import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.model.cluster.nodes.HostAlert.Cause;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.wire.v1.Alert;
 import dev.covey.wire.v1.StatusReport;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,13 +35,17 @@ final class AlertEvents {
         Map<Cause, HostAlert> current = new EnumMap<>(Cause.class);
         report.getAlertsList().stream()
                 .limit(16)
-                .flatMap(alert -> HostAlert.parse(alert.getKind(), ObservedNode.cut(alert.getText())).stream())
+                .flatMap(alert -> HostAlert.parse(alert.getKind(), text(alert)).stream())
                 .forEach(alert -> current.put(alert.cause(), alert));
         List<HostAlert> before = session.alerts();
         session.setAlerts(List.copyOf(current.values()));
         if (!before.equals(session.alerts())) {
             context.member(session.node()).ifPresent(node -> changed(node, before, current));
         }
+    }
+
+    private String text(Alert alert) {
+        return context.catalog().shared().withNames(ObservedNode.cut(alert.getText()), context.resources());
     }
 
     private void changed(Resource<NodeSpec, NodeStatus> node, List<HostAlert> before, Map<Cause, HostAlert> current) {
@@ -66,6 +71,7 @@ final class AlertEvents {
 
     private static Severity severity(Cause cause, NodeSpec node) {
         if (cause == Cause.DEGRADED
+                || cause == Cause.CORE_CRASHED
                 || (cause == Cause.DISK_FULL && node.mayVote())
                 || (cause == Cause.FORGED_ROWS && node.master())) {
             return Severity.ALARM;
@@ -76,7 +82,15 @@ final class AlertEvents {
     private static Optional<String> cleared(Cause cause) {
         return switch (cause) {
             case DEGRADED -> Optional.of("It is no longer degraded.");
-            case MACHINE_PAUSED, CORE_RESTARTED, HOST_REPAIRED, FORGED_ROWS, CPU_STARVED, DISK_SLOW -> Optional.empty();
+            case MACHINE_PAUSED,
+                    CORE_RESTARTED,
+                    CORE_CRASHED,
+                    SESSION_FAULT,
+                    CORE_OVERLOADED,
+                    HOST_REPAIRED,
+                    FORGED_ROWS,
+                    CPU_STARVED,
+                    DISK_SLOW -> Optional.empty();
             case DISK_LOW, DISK_FULL -> Optional.of("The disk has space again.");
         };
     }

@@ -24,7 +24,8 @@ public final class AssignmentCatalog {
         return isolation;
     }
 
-    SharedAssignments shared() {
+    /** Returns the assignments that many nodes receive. */
+    public SharedAssignments shared() {
         return shared;
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.master.platform.dispatch;
 
+import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Item;
 import java.util.Collections;
@@ -34,6 +35,11 @@ public interface SharedAssignments {
 
     /** Queues the assignments that a node gains or loses because its own items have changed. */
     void nodeChanged(NodeAssignments before, NodeAssignments now, AssignmentFeed feed);
+
+    /** Replaces the numbers in a node's message with names, which nodes do not know. */
+    default String withNames(String message, Resources resources) {
+        return message;
+    }
 
     /** For a cluster in which no product shares items among nodes. */
     SharedAssignments NONE = new SharedAssignments() {

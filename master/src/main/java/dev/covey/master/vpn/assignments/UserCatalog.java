@@ -11,6 +11,7 @@ import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.UserCredentials;
 import java.time.Instant;
@@ -56,6 +57,15 @@ public final class UserCatalog implements SharedAssignments {
     @Override
     public String key(long number) {
         return UserAssignment.key(number);
+    }
+
+    @Override
+    public String withNames(String message, Resources resources) {
+        return AccountNumbers.replaceMention(
+                message,
+                number -> account(number)
+                        .flatMap(user -> resources.getIfReadable(VpnKinds.USER, user.id()))
+                        .map(Resource::name));
     }
 
     @Override

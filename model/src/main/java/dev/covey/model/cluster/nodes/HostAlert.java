@@ -21,6 +21,12 @@ public record HostAlert(Cause cause, String text) {
         DISK_LOW,
         DISK_FULL,
         CORE_RESTARTED,
+        /** The VPN core has exited without being told to. */
+        CORE_CRASHED,
+        /** The VPN core has ended a session whose data made a parser fail. */
+        SESSION_FAULT,
+        /** The VPN core has as many connections as its memory allows, and ends those of the largest client. */
+        CORE_OVERLOADED,
         /** Another program changed something that Covey needs, and Covey has repaired it. */
         HOST_REPAIRED,
         /** The active master has deleted rows of the database that were written without the masters' key. */
@@ -35,7 +41,7 @@ public record HostAlert(Cause cause, String text) {
 
         /** Returns whether it is over when it is reported, so that it makes an event but no warning. */
         public boolean isOver() {
-            return this == MACHINE_PAUSED || this == HOST_REPAIRED;
+            return this == MACHINE_PAUSED || this == HOST_REPAIRED || this == CORE_CRASHED || this == SESSION_FAULT;
         }
 
         /** The stable word in events and on the wire, such as {@code disk_full}. */
@@ -59,6 +65,9 @@ public record HostAlert(Cause cause, String text) {
                 "If this repeats, reduce the machine's load ('vmstat 1' shows it) or move the" + " node.";
             case CPU_STARVED -> "Give the machine more processor time, or reduce its load ('vmstat 1' shows" + " it).";
             case CORE_RESTARTED -> "Apps reconnect automatically.";
+            case CORE_CRASHED -> "Apps reconnect automatically. If there is a trace, please report it.";
+            case SESSION_FAULT -> "Nobody else was affected. You can disable a user who keeps doing this.";
+            case CORE_OVERLOADED -> "If these are ordinary users, add memory or another server.";
             case FORGED_ROWS -> "Somebody has root on a witness or a master. See the threat model.";
             case HOST_REPAIRED -> "Nothing needs to be done.";
             case DEGRADED -> "'covey doctor' on that node shows more.";
