@@ -100,7 +100,7 @@ final class BackendSection {
         if (policy.compression()) {
             rules.addAll(List.of("compression algo gzip", "compression type " + COMPRESSED_TYPES));
         }
-        rules.addAll(RetryRules.lines(name));
+        rules.addAll(RetryRules.lines(name, balancer.getBackend().getHoldsRequests()));
         rules.addAll(StickySessions.lines(balancer));
         if (!balancer.getHealthPath().isEmpty()) {
             rules.add("option httpchk");

@@ -1,6 +1,7 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
 import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.agent.platform.host.MemoryBudget;
 import dev.covey.wire.v1.BalancerItem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,9 @@ final class HaproxyConfig {
 
     /** As in OpenShift's router. Without a limit, HAProxy allocates tables for as many files as it may open. */
     private static final long MAX_CONNECTIONS = 50_000;
+
+    /** A busy connection has two buffers of {@code tune.bufsize}. */
+    private static final long CONNECTIONS_IN_MEMORY = MemoryBudget.ofMachine().usableBytes(true) / (64 << 10);
 
     private HaproxyConfig() {}
 
@@ -55,7 +59,7 @@ final class HaproxyConfig {
     static List<String> global(Path socket) {
         return List.of(
                 "global",
-                "    maxconn " + maxConnections(PROCESS_LIMITS),
+                "    maxconn " + Math.min(maxConnections(PROCESS_LIMITS), CONNECTIONS_IN_MEMORY),
                 "    stats socket " + socket + " mode 600 level admin expose-fd listeners",
                 "    ssl-default-bind-options ssl-min-ver TLSv1.2",
                 "    lua-load ../" + SCRIPT_FILE,

@@ -54,6 +54,7 @@ final class RetryRules {
             http-request disable-l7-retry if last
             tcp-response inspect-delay 8d
             tcp-response content accept if !last !{ var(txn.sent) -m found } { bool(true),set-var(txn.sent) -m found }
+            SECOND_RETRY\
             tcp-response content set-var(txn.began) date(0,ms) if !{ var(txn.began) -m found }
             tcp-response content set-var(BUDGET) var(txn.began) if !last !{ var(txn.began),sub(BUDGET) lt 0 }
             tcp-response content set-var(BUDGET) var(BUDGET),add(100) if !last
@@ -62,11 +63,21 @@ final class RetryRules {
             tcp-response content lua.no-response
             """;
 
+    /**
+     * With only one member, the retry goes to the same process at once. If that is being killed, it can have dropped
+     * the first connection while its listener still takes the second. Only the third attempt then waits for its
+     * successor.
+     */
+    private static final String SECOND_RETRY = """
+            tcp-response content accept if !last !{ var(txn.again) -m found } { bool(true),set-var(txn.again) -m found }
+            """;
+
     private RetryRules() {}
 
     /** Returns the rules of the HTTP backend with this name. */
-    static List<String> lines(String backend) {
-        return RULES.replace("BUDGET", "proc.retries_" + backend.replaceAll("[^a-z0-9]", "_"))
+    static List<String> lines(String backend, boolean singleMember) {
+        return RULES.replace("SECOND_RETRY", singleMember ? SECOND_RETRY : "")
+                .replace("BUDGET", "proc.retries_" + backend.replaceAll("[^a-z0-9]", "_"))
                 .lines()
                 .toList();
     }

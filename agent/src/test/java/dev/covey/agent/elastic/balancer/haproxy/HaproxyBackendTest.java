@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the real HAProxy checks, chooses and retries members. */
+@Tag("integration")
 final class HaproxyBackendTest {
 
     private static final Duration BOUND = Duration.ofSeconds(30);
@@ -176,6 +178,19 @@ final class HaproxyBackendTest {
             }
         }
         assertThat(received("/order")).isEqualTo(2);
+    }
+
+    @Test
+    void aRequestSurvivesBothConnectionsThatTheOnlyMemberDropsAsItIsKilled() throws IOException {
+        balancer.clearMembers()
+                .addMembers(members.getFirst().item())
+                .getBackendBuilder()
+                .setHoldsRequests(true);
+        awaitMembers();
+        losses.set(2);
+        assertThat(request("GET /page", "")).startsWith(OK);
+        assertThat(request("GET /crash", "")).contains(" 502 ");
+        assertThat(received("/crash")).isEqualTo(3);
     }
 
     private Socket post() throws IOException {
