@@ -26,10 +26,10 @@ import java.util.regex.Pattern;
 public final class InProcessCli {
 
     /** Commands that only call the API, with no file name and nothing for a shell to expand. */
-    private static final Pattern API_ONLY = Pattern.compile(
-            "(status|nodes?|masters?|links|events|join-info|operation|user|route|inbound|volume|pool|token|cert|flavor|image|network|cluster|quorum"
-                    + " show|config results|firewall (confirm|test|rules|log)|instance(?! exec|"
-                    + " logs))( (?!-- )[\\w.:,=-]+)*");
+    private static final Pattern API_ONLY = Pattern.compile("(status|nodes?(?! top| block| unblock)|"
+            + "masters?|links|events|join-info|operation|user|route|inbound|volume|pool|token|cert|flavor|image|network|cluster|quorum"
+            + " show|config results|firewall (confirm|test|rules|log)|instance(?! exec|"
+            + " logs))( (?!-- )[\\w.:,=-]+)*");
 
     private InProcessCli() {}
 

@@ -32,7 +32,7 @@ final class FileWritesTest {
                     ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory
                     HostMonitor ConfinedDisk IdentityEraser
-                    DiskWatchdog SqliteReader ImportProcess IsolatedReader
+                    DiskWatchdog SqliteReader ImportProcess IsolatedReader LocalWorkloads DiskReserve
                     """,
             "sockets, locks, logs and other files that end with a process",
             """

@@ -42,7 +42,7 @@ final class TypedJsonTest {
             ApplyReport ClusterLogs ConfigCommands ConfigMountCommand DemoCommand DemoTour DivergedCommand DoctorCommand
             FileDownload ImportCommands JoinCommand LinkCommands LocalFirewallCommands LocalUpgradeCommand LoginCommands
             ManifestApplier ManifestReference NodeRunner OfflineReaddressCommand OutputPrinter OverviewCommands PlanText
-            RecoverCommand SupportBundle SupportBundleCommand UserCommands WelcomeBanner
+            RecoverCommand SupportBundle SupportBundleCommand UserCommands WelcomeBanner LocalWorkloadCommands
             """,
             "an answer with one more field for -o json", "FirewallCommands NodeCommands StatusReport",
             "Xray's configuration", "DemoVpnApp");

@@ -41,7 +41,7 @@ public final class NodeCommandLine {
 
     private static CommandLine node(CommandLine node) {
         var _ = node.getCommandSpec().removeSubcommand("readdress");
-        return node.addSubcommand("readdress", new OfflineReaddressCommand());
+        return LocalWorkloadCommands.addTo(node).addSubcommand("readdress", new OfflineReaddressCommand());
     }
 
     private static CommandLine standby(CommandLine standby) {
