@@ -61,45 +61,58 @@ final class DefaultVpnSetup {
 
     /**
      * Creates the missing resources. A site that the user has chosen is used even if it fails its check. If all default
-     * sites fail, as they do offline, the inbound is left out, because nobody could connect to it.
+     * sites fail, as they do offline, the inbound uses Shadowsocks 2022, which needs neither a site nor a certificate.
+     *
+     * @return whether this call has created an inbound that should work
      */
-    void create(NodeFile node, @Nullable String masquerade, int port) {
+    boolean create(NodeFile node, @Nullable String masquerade, @Nullable Integer port) {
         List<Api.Resource> routes = list("routes");
         if (routes.isEmpty()) {
             client.post(API + "/routes", new Api.CreateRouteRequest().name(ROUTE));
         }
-        if (list("inbounds").isEmpty()) {
-            inbound(
-                    node,
-                    masquerade,
-                    port,
-                    routes.isEmpty() ? ROUTE : routes.getFirst().name());
-        }
+        // The inbound then starts with its user.
         if (list("users").isEmpty()) {
             client.post(API + "/users", new Api.CreateUserRequest().name(USER));
         }
+        String route = routes.isEmpty() ? ROUTE : routes.getFirst().name();
+        return list("inbounds").isEmpty() && createInbound(node, masquerade, port, route);
     }
 
-    private void inbound(NodeFile node, @Nullable String masquerade, int port, String route) {
-        Api.CreateInboundRequest body = new Api.CreateInboundRequest()
+    private boolean createInbound(NodeFile node, @Nullable String masquerade, @Nullable Integer port, String route) {
+        Api.CreateInboundRequest body = request(node, route).port(port == null ? realityPort(node) : port);
+        if (masquerade != null) {
+            return createWithChosenSite(body.masquerade(masquerade));
+        }
+        if (!createWithDefaultSite(body, node.nodeId())) {
+            // Shadowsocks cannot share a port, so it leaves 443 to Reality.
+            createWithoutSite(node, port == null ? node.ports().inbound() : port, route);
+        }
+        return true;
+    }
+
+    private static Api.CreateInboundRequest request(NodeFile node, String route) {
+        return new Api.CreateInboundRequest()
                 .name("inbound-1")
                 .node(node.nodeId())
-                .port(port)
                 .route(route);
-        if (masquerade != null) {
-            createWithChosenSite(body.masquerade(masquerade));
-        } else if (!createWithDefaultSite(body, node.nodeId())) {
-            remarks.add(
-                    "The VPN has no inbound yet: it needs a TLS 1.3 site to look like, and the default sites are out of reach or unsuitable.");
-            remarks.add("  Add one later:  covey inbound create inbound-1 --node %s --port %d --route %s"
-                            .formatted(ShellWords.quote(node.name()), port, ShellWords.quote(route))
-                    + " --masquerade HOST");
-            remarks.add("  Try it offline: covey demo");
-        }
     }
 
-    private void createWithChosenSite(Api.CreateInboundRequest body) {
-        tryToCreate(body).ifPresent(refusal -> {
+    /** The inbound is a fallback, because a route would otherwise share its users between it and Reality. */
+    private void createWithoutSite(NodeFile node, int port, String route) {
+        int usual = realityPort(node);
+        int later = usual == port ? NodePorts.tunnels(node.ports()) + 1 : usual;
+        client.post(
+                API + "/inbounds",
+                request(node, route).port(port).protocol("shadowsocks").fallback(true));
+        remarks.add("No masquerade site is usable, so the link uses Shadowsocks: encrypted, but easier to block."
+                + " Add Reality later: covey inbound create reality --node %s --port %d --route %s --masquerade HOST"
+                        .formatted(ShellWords.quote(node.name()), later, ShellWords.quote(route)));
+    }
+
+    /** Returns whether the site has passed its check. */
+    private boolean createWithChosenSite(Api.CreateInboundRequest body) {
+        Optional<CliException> refused = tryToCreate(body);
+        refused.ifPresent(refusal -> {
             // The API ends with advice about an option that this command does not have.
             String cause = String.valueOf(refusal.getMessage()).replaceFirst(" Choose another site.*", "");
             remarks.add("The masquerade site failed its check: %s The inbound is made, but".formatted(cause)
@@ -107,6 +120,7 @@ final class DefaultVpnSetup {
                     + " Degraded. Choose another with 'covey inbound update inbound-1" + " --masquerade HOST'.");
             client.post(API + "/inbounds?force=true", body);
         });
+        return refused.isEmpty();
     }
 
     /** The node's random id decides where the search starts, so that clusters look like different sites. */
@@ -148,8 +162,10 @@ final class DefaultVpnSetup {
     }
 
     /** Returns 443 if it is free and the port base is the default, otherwise the base's inbound port. */
-    static int port(String listen, NodePorts ports) {
-        boolean usual = ports.equals(NodePorts.at(NodePorts.DEFAULT_BASE));
-        return usual && PreflightChecks.free(listen, HTTPS) ? HTTPS : ports.inbound();
+    private static int realityPort(NodeFile node) {
+        boolean usual = node.ports().equals(NodePorts.at(NodePorts.DEFAULT_BASE));
+        return usual && PreflightChecks.free(node.listen(), HTTPS)
+                ? HTTPS
+                : node.ports().inbound();
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.node.command;
 
+import dev.covey.agent.vpn.probe.AccountCheck;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.UserTerminal;
@@ -10,8 +11,12 @@ import dev.covey.model.ProblemException;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
+import dev.covey.node.preflight.PreflightChecks;
+import dev.covey.node.program.XrayLocator;
 import dev.covey.pki.secretfile.SecretFile;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,6 +25,8 @@ import picocli.CommandLine.Option;
 /** The {@code covey up} command, which creates a one-server cluster if needed and runs it. */
 @Command(name = "up", description = "Creates a one-server cluster if needed and runs it.")
 final class UpCommand implements Runnable {
+
+    private static final Duration LINK_TIMEOUT = Duration.ofSeconds(30);
 
     @Mixin
     GlobalOptions connection = new GlobalOptions();
@@ -79,6 +86,12 @@ final class UpCommand implements Runnable {
     private void bootstrap(DataDirectory directory, OutputPrinter output) {
         DefaultVpnSetup.check(masquerade, inboundPort);
         NodePlan plan = options.planEvenOffline();
+        if (inboundPort != null && !PreflightChecks.free(plan.listen(), inboundPort)) {
+            throw new ProblemException(new Problem.Conflict(
+                    "port_in_use",
+                    "Cannot open port %d for the inbound: it is in use, or it needs root. Choose another --inbound-port."
+                            .formatted(inboundPort)));
+        }
         String cluster = name == null ? "covey" : name;
         output.note("Creating cluster '%s' in %s.".formatted(cluster, directory.root()));
         plan.warnings().forEach(output::note);
@@ -113,13 +126,18 @@ final class UpCommand implements Runnable {
         options.syncToCluster(client, node);
         String password = "";
         DefaultVpnSetup steps = new DefaultVpnSetup(client);
+        Optional<FirstLinkCheck> check = Optional.empty();
         if (Files.exists(directory.firstSteps())) {
-            int port = inboundPort == null ? DefaultVpnSetup.port(node.listen(), node.ports()) : inboundPort;
-            steps.create(node, masquerade, port);
+            // Later starts leave the inbound to the probes, because a check would count against the user's limits.
+            if (steps.create(node, masquerade, inboundPort)) {
+                check = XrayLocator.find()
+                        .map(xray -> new AccountCheck(xray, directory.agent().resolve("link-check")))
+                        .map(bundled -> new FirstLinkCheck(bundled, LINK_TIMEOUT));
+            }
             password = password(directory);
             SecretFile.delete(directory.firstSteps());
         }
-        new WelcomeBanner(client, output).print(node, password);
+        new WelcomeBanner(client, output, check).print(node, password);
         // These come last, because the QR code pushes earlier lines off the screen.
         if (!"root".equals(System.getProperty("user.name"))) {
             output.note("Only root gets port 443, the firewall, private networks and a start at boot;"

@@ -15,6 +15,7 @@ import dev.covey.runtime.task.TaskRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,11 +28,13 @@ final class WelcomeBanner {
 
     private final ApiClient client;
     private final OutputPrinter output;
+    private final Optional<FirstLinkCheck> check;
     private final ObjectNode facts = Json.object();
 
-    WelcomeBanner(ApiClient client, OutputPrinter output) {
+    WelcomeBanner(ApiClient client, OutputPrinter output, Optional<FirstLinkCheck> check) {
         this.client = client;
         this.output = output;
+        this.check = check;
     }
 
     /** Prints the summary. {@code password} is the hint for the first login. */
@@ -95,6 +98,9 @@ final class WelcomeBanner {
         }
         Api.CheckedLinks links = links(name);
         String link = links.links().isEmpty() ? "" : links.links().getFirst().link();
+        if (!link.isEmpty()) {
+            check.ifPresent(each -> row("linkCheck", "Link check", each.run(link)));
+        }
         String subscription = links.subscriptionUrl();
         boolean trusted = trusted(node);
         if (trusted) {

@@ -49,6 +49,7 @@ final class OneMachineTest {
                 "",
                 4,
                 "Cannot open port 8443 (console and API): it is in use");
+        refused("", "--port-base 9000 --inbound-port 8443", 4, "Cannot open port 8443 for the inbound");
         host.run("pkill openssl");
         refused(
                 "mount -t tmpfs -o size=40m small /mnt;",
@@ -136,29 +137,35 @@ final class OneMachineTest {
         // The build only links to etcd, and the cache that holds the programs may be closed to others.
         host.run("cd /opt/own/bin && cp --remove-destination \"$(readlink -f covey-etcd)\" covey-etcd || :; cp %s xray"
                 .formatted(TestMachines.program("xray", "COVEY_XRAY")));
-        host.run("install -d -o 65534 /home/anna");
+        host.run("install -d -o 65534 /home/.lab");
         String anna =
-                "cd /; setpriv --reuid 65534 --regid 65534 --clear-groups env -u XDG_DATA_HOME HOME=/home/anna JAVA_HOME=%s COVEY_XRAY= /opt/own/bin/covey "
+                "cd /; setpriv --reuid 65534 --regid 65534 --clear-groups env -u XDG_DATA_HOME HOME=/home/.lab JAVA_HOME=%s COVEY_XRAY= /opt/own/bin/covey "
                         .formatted(System.getProperty("java.home"));
 
         String printed = host.run(SOON, anna + "up --service 2>&1");
         assertThat(printed)
-                .containsSubsequence("/home/anna/.local/share/covey", "Ports to open", "Only root", "covey demo");
+                .containsSubsequence(
+                        "/home/.lab/.local/share/covey",
+                        "Passed: the bundled client",
+                        " ss://",
+                        "Only root",
+                        "Add Reality later");
         assertThat(host.run(SOON, anna + "status"))
                 .containsPattern("State +Active")
-                .contains("0 inbounds");
+                .contains("1 inbound");
 
         // A site has come into reach.
         var _ = new TestMachines(lab).startSite(lab.host("site", 20), 443);
         String advice = printed.replaceAll("(?s).*covey (inbound create .*) HOST.*", "$1");
         host.run(SOON, anna + advice + " " + VpnTestCluster.SITE);
-        Awaitility.await("the first user has a link")
+        Awaitility.await("the first user has a link with Reality")
                 .atMost(SOON)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> host.run(SOON, anna + "user link first -o json").contains("vless://"));
+        assertThat(host.run(SOON, anna + "user link first -o json")).containsSubsequence("vless://", "\"ss://");
 
         host.run(SOON, anna + "uninstall --yes");
-        assertThat(host.exitOf(SOON, "test -e /home/anna/.local/share/covey -o -e " + DATA))
+        assertThat(host.exitOf(SOON, "test -e /home/.lab/.local/share/covey -o -e " + DATA))
                 .isNotZero();
     }
 
