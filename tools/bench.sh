@@ -19,14 +19,8 @@ build_plain_etcd() {
 
 # dev_bench [NAME...] [--quick] [-o json]
 dev_bench() {
-    local classes=$root/e2e/target/test-classes package missing=() peer xray
-    for package in "${bench_packages[@]}"; do
-        have dpkg-query && ! has_package "$package" && missing+=("$package")
-    done
-    if [ ${#missing[@]} != 0 ] && is_root; then
-        say "installing what figures are compared with: ${missing[*]}"
-        apt_install "${missing[@]}" || say "apt-get could not install them."
-    fi
+    local classes=$root/e2e/target/test-classes peer xray
+    apt_install "${bench_packages[@]}"
     # Without a name, all benchmarks run.
     if [[ " $* " == *" migration "* || ${1:--} == -* ]]; then
         install_test_packages && classes=Migration export_guest_images
@@ -34,14 +28,15 @@ dev_bench() {
     if [[ " $* " == *" scale"* || ${1:--} == -* ]]; then
         install_test_packages && COVEY_SING_BOX=$(find_sing_box) && export COVEY_SING_BOX
     fi
-    ensure_built
+    ensure_built && ensure_extras
     peer=$(cache_dir)/plain-etcd-$("$app/bin/covey-etcd" version)
     if [[ " $* " =~ \ (start|store|failover|files)\  || ${1:--} == -* ]]; then
         [ -x "$peer/benchmark" ] || build_plain_etcd "$peer"
     fi
     xray=$(cache_dir)/plain-xray-$xray_version/xray
     if [[ " $* " == *" vpn "* || ${1:--} == -* ]] && [ ! -x "$xray" ]; then
-        JAVA_HOME=$jdk go_build "$root/go/xray" github.com/xtls/xray-core/main "$xray"
+        JAVA_HOME=$jdk go_build "$root/go/xray" github.com/xtls/xray-core/main "$xray" \
+            '' -mod=readonly
     fi
     # Benchmarks use the tests' fixtures and are built with them, so every test run compiles them.
     need_java && run_maven -q "${build_for_tests[@]}" >&2 || return 1

@@ -44,10 +44,7 @@ at_least() {
 download() {
     mkdir -p "$(dirname "$2")"
     # A base system has neither; what it trusts may be missing as well.
-    if ! have curl && ! have wget && is_root && have apt-get; then
-        say "getting curl (apt: curl ca-certificates)"
-        apt_install curl ca-certificates
-    fi
+    have curl || have wget || apt_install curl ca-certificates
     if have curl; then
         curl -fsSL --connect-timeout 15 --max-time 900 --retry 2 -o "$2.part" "$1"
     elif have wget; then
@@ -93,19 +90,62 @@ apt_candidate() {
     apt-cache policy "$1" 2>/dev/null | awk '$1 == "Candidate:" && $2 != "(none)" { print $2 }'
 }
 
-# apt_install PACKAGE...: quietly, without questions and without starting what it installs.
+# apt_install PACKAGE...: installs those that are missing, and neither starts nor enables their
+# services. It names them first, and asks on a terminal. COVEY_INSTALL=yes or no is the answer.
 apt_install() {
-    local hold=/usr/sbin/policy-rc.d held=0 result
-    if [ ! -e "$hold" ]; then
-        # Debian asks this file before it starts a service; 101 means no.
-        printf '#!/bin/sh\nexit 101\n' >"$hold" && chmod 755 "$hold" && held=1
+    local package missing=() answer=${COVEY_INSTALL:-}
+    for package; do
+        has_package "$package" || missing+=("$package")
+    done
+    [ ${#missing[@]} != 0 ] || return 0
+    say "These system packages are missing: ${missing[*]}"
+    is_root && have apt-get || return 1
+    if [ -z "$answer" ] && [ -t 0 ]; then
+        read -r -p "Install them and their dependencies? No service is enabled. [y/N] " answer
+        answer=${answer:-no}
     fi
-    export DEBIAN_FRONTEND=noninteractive
-    apt-get install -y -qq --no-install-recommends "$@" >/dev/null 2>&1 </dev/null || {
-        apt-get update -qq >/dev/null 2>&1 </dev/null
-        apt-get install -y -qq --no-install-recommends "$@" >/dev/null 2>&1 </dev/null
-    }
-    result=$?
-    [ $held = 1 ] && rm -f "$hold"
-    return $result
+    [[ ${answer:-yes} == [Yy]* ]] || return 1
+    say "installing them with apt-get"
+    without_services '' apt_get_install "${missing[@]}"
+}
+
+apt_get_install() {
+    local output install=(apt-get install -y -qq --no-install-recommends --no-remove "$@")
+    local -x DEBIAN_FRONTEND=noninteractive
+    output=$({ "${install[@]}" || { apt-get update -qq; "${install[@]}"; }; } 2>&1 </dev/null) &&
+        return 0
+    tail -n 5 <<<"$output" >&2
+    return 1
+}
+
+# without_services PREFIX COMMAND...: the packages that the command installs start no service, now
+# or at the next boot, even if it is interrupted. PREFIX is empty for this machine.
+without_services() (
+    system=$1 policy=$1/usr/sbin/policy-rc.d enabled=$(boot_links "$1")
+    # Debian asks this file before it starts a service; 101 means no.
+    if [ -e "$policy" ]; then
+        policy=''
+    else
+        printf '#!/bin/sh\nexit 101\n' >"$policy" && chmod 755 "$policy"
+    fi
+    trap 'boot_links "$system" | grep -vxFf <(echo "$enabled") | disable_links
+        rm -f "$policy"' EXIT
+    trap 'exit 130' INT TERM HUP
+    "${@:2}"
+)
+
+# boot_links PREFIX: prints the symlinks that enable units of systemd and scripts of System V.
+boot_links() {
+    find "$1"/etc/systemd/{system,user} "$1"/etc/rc?.d/S* -type l ! -lname /dev/null 2>/dev/null
+}
+
+# Does to each symlink on its input what "systemctl disable" and "update-rc.d disable" would do.
+disable_links() {
+    local link
+    while read -r link; do
+        case "$link" in
+            */rc?.d/S*) mv "$link" "${link%/*}/K${link##*/S}" ;;
+            *) rm "$link" ;;
+        esac
+    done
 }

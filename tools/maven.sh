@@ -12,16 +12,12 @@ find_maven() {
 }
 
 get_maven() {
-    local home candidate
+    local home
     home=$(cache_dir)/maven-$maven_version
-    candidate=$(apt_candidate maven)
-    if is_root && [ -n "$candidate" ] && at_least "$maven_min" "$candidate"; then
-        say "getting Maven $candidate (apt: maven)"
-        apt_install maven && find_maven && return 0
-    fi
     say "getting Maven $maven_version (Maven Central, about 9 MB)"
     fetch "${COVEY_MAVEN_URL:-https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$maven_version/apache-maven-$maven_version-bin.tar.gz}" \
         "$maven_sha512" "$home.tar.gz" && unpack "$home.tar.gz" "$home" && find_maven && return 0
+    at_least "$maven_min" "$(apt_candidate maven)" && apt_install maven && find_maven && return 0
     say "Cannot find or download Maven $maven_min or newer." \
         "Install the package maven."
     return 1

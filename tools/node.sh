@@ -15,13 +15,8 @@ find_node() {
 }
 
 get_node() {
-    local home arch digest candidate
+    local home arch digest
     home=$(cache_dir)/node-$node_version
-    candidate=$(apt_candidate nodejs)
-    if is_root && [ -n "$candidate" ] && at_least "$node_min" "$candidate"; then
-        say "getting Node.js $candidate (apt: nodejs npm)"
-        apt_install nodejs && { have npm || apt_install npm; } && find_node && return 0
-    fi
     case "$(machine)" in
         amd64) arch=x64 digest=$node_sha256_amd64 ;;
         arm64) arch=arm64 digest=$node_sha256_arm64 ;;
@@ -32,7 +27,8 @@ get_node() {
         fetch "${COVEY_NODE_URL:-https://nodejs.org/dist/v$node_version/node-v$node_version-linux-$arch.tar.gz}" \
             "$digest" "$home.tar.gz" && unpack "$home.tar.gz" "$home" && find_node && return 0
     fi
-    say "Cannot find or download Node.js $node_min or newer:" \
-        "the console is left out. Install Node.js and run ./dev build."
+    at_least "$node_min" "$(apt_candidate nodejs)" && apt_install nodejs &&
+        { have npm || apt_install npm; } && find_node && return 0
+    say "Cannot find or download Node.js $node_min or newer, which builds the console. Install it."
     return 1
 }

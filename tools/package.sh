@@ -23,7 +23,7 @@ dev_package() (
     go=$(need_go) && node=$(find_node || get_node) || die "Packaging needs Go and Node.js."
     export PATH=${go%/*}:$node:$PATH
     ensure_built
-    [ -e "$app/share/docs/introduction.html.gz" ] || add_site || exit 1
+    { has_extras && [ -e "$app/share/docs/introduction.html.gz" ]; } || add_site || exit 1
     JAVA_HOME=$jdk
     work=$out/work
     rm -rf "$out" && mkdir -p "$work/app" && cp -a "$app"/{bin,lib,share,runtime} "$work/app" ||

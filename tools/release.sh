@@ -56,15 +56,10 @@ write_samples() (
 )
 
 check_release_machine() {
-    local package missing=()
     [ "$(machine)" = amd64 ] && have dpkg-query ||
         die "A release is made on Debian or Ubuntu for amd64. ./dev package works here."
-    for package in "${release_packages[@]}"; do
-        has_package "$package" || missing+=("$package")
-    done
-    have pip3 || missing+=(python3-pip)
-    [ ${#missing[@]} = 0 ] || { is_root && apt_install "${missing[@]}"; } ||
-        die "A release needs these packages. Install them: ${missing[*]}"
+    apt_install "${release_packages[@]}" && { have pip3 || apt_install python3-pip; } ||
+        die "A release needs these packages. Install them."
     in_sandbox true || die "The packages are started in a user namespace with a binfmt_misc of" \
         "its own. That needs Linux 6.7 or later, and root on Ubuntu."
     need_java
@@ -134,8 +129,8 @@ sign_for_trial() (
 )
 
 lint_workflows() {
-    local go program
-    go=$(need_go) && program=$(PATH=${go%/*}:$PATH go_program actionlint "$actionlint_version" \
+    local program
+    program=$(go_program actionlint "$actionlint_version" \
         github.com/rhysd/actionlint/cmd/actionlint) ||
         die "Cannot get actionlint. Check that this machine reaches the Go module proxy."
     "$program" "$root"/.github/workflows/*.yml

@@ -58,3 +58,12 @@ mihomo_version=v1.19.24
 
 # etcd's benchmark program, for ./dev bench only.
 etcd_benchmark_version=v3.7.3
+
+# go-junit-report turns the output of Go's tests into reports.
+go_junit_report_version=v2.1.0
+
+# govulncheck, for ./dev advisories only.
+govulncheck_version=v1.10.0
+
+# JaCoCo, for ./dev test --coverage only.
+jacoco_version=0.8.16

@@ -49,14 +49,7 @@ stop_heat() {
 }
 
 install_heat_packages() {
-    local package missing=()
-    for package in "${heat_packages[@]}"; do
-        has_package "$package" || missing+=("$package")
-    done
-    if [ ${#missing[@]} != 0 ] && have apt-get && is_root; then
-        say "installing what runs Heat: ${missing[*]} (and 240 that they need; takes minutes)"
-        apt_install "${missing[@]}" || say "apt-get could not install them."
-    fi
+    apt_install "${heat_packages[@]}"
     # Heat has this program, which needs no message broker, up to version 24.
     have heat-all && have uwsgi_python3 && [ -r /etc/heat/api-paste.ini ] && return
     say "Tests that need Heat are skipped: they need heat-all, uwsgi_python3 and a readable" \

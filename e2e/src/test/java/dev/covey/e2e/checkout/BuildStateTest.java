@@ -25,6 +25,8 @@ final class BuildStateTest {
             ensure_built
             """;
 
+    private static final String EXTRAS = BUILD + "ensure_extras";
+
     @TempDir
     Path root;
 
@@ -38,6 +40,7 @@ final class BuildStateTest {
         Files.writeString(root.resolve("pom.xml"), "<project/>");
         BashRunner.program(root.resolve("build/app/bin/covey"), "");
         BashRunner.program(root.resolve("jdk/bin/java"), "");
+        Files.createDirectories(root.resolve("build/app/share"));
         age(root, "2026-01-01T00:00:00Z");
         assertThat(ensureBuilt()).isEqualTo("built");
         age(root.resolve("build/state"), "2026-01-02T00:00:00Z");
@@ -83,14 +86,49 @@ final class BuildStateTest {
 
     @Test
     void aChangedDocumentRebuildsOnlyTheSite() throws IOException {
-        Files.createDirectories(root.resolve("build/app/share"));
         BashRunner.program(root.resolve("tools/site"), """
                 dist=${0%/tools/site}/site/target/dist
                 mkdir -p "$dist" && echo page >"$dist/vpn.html"
                 """);
         Files.writeString(root.resolve("README.md"), "# Covey");
         assertThat(ensureBuilt()).isEmpty();
+        assertThat(root.resolve("build/app/share/docs")).doesNotExist();
+        assertThat(BashRunner.withTools(root, Map.of(), EXTRAS).out()).isEmpty();
         assertThat(root.resolve("build/app/share/docs/vpn.html.gz")).exists();
+    }
+
+    @Test
+    void aStartDoesNotWaitForTheSiteAndTheClassCaches() throws IOException {
+        BashRunner.program(root.resolve("tools/site"), "timeout 60 cat ${0%/*}/started");
+        BashRunner.program(root.resolve("build/app/bin/covey-warm"), "touch $0.ran");
+
+        BashRunner.Result result = BashRunner.withTools(root, Map.of(), BUILD + """
+                available_megabytes() { echo 4000; }
+                mkfifo $root/tools/started
+                start_extras
+                has_extras || echo started
+                echo >$root/tools/started
+                flock $app/extras.lock true && has_extras && echo complete
+                """);
+
+        assertThat(result.out()).isEqualTo("started\ncomplete\n");
+        assertThat(root.resolve("build/app/bin/covey-warm.ran")).exists();
+    }
+
+    @Test
+    void aConsoleThatFailsToBuildFailsTheBuild() throws IOException {
+        BashRunner.program(root.resolve("console/bin/npm"), "echo syntax error; exit 1");
+
+        BashRunner.Result result = BashRunner.withTools(root, Map.of(), """
+                for skipped in check_machine need_java build_go run_maven; do eval "$skipped() { :; }"; done
+                find_node() { echo $root/console/bin; }
+                publish() { echo published; exit; }
+                ensure_built
+                """);
+
+        assertThat(result.err()).contains("syntax error", "The console failed to build");
+        assertThat(result.out()).isEmpty();
+        assertThat(result.exit()).isEqualTo(1);
     }
 
     @Test
@@ -99,10 +137,10 @@ final class BuildStateTest {
         BashRunner.program(root.resolve("tools/site"), "exit 1");
         Files.writeString(root.resolve("README.md"), "# Covey");
         age(root.resolve("README.md"), "2026-01-03T00:00:00Z");
-        BashRunner.Result first = BashRunner.withTools(root, Map.of(), BUILD);
+        BashRunner.Result first = BashRunner.withTools(root, Map.of(), EXTRAS);
         assertThat(first.exit()).isZero();
         assertThat(first.err()).contains("The documentation failed to build");
-        assertThat(BashRunner.withTools(root, Map.of(), BUILD).err()).isEmpty();
+        assertThat(BashRunner.withTools(root, Map.of(), EXTRAS).err()).isEmpty();
     }
 
     private String ensureBuilt() {

@@ -48,8 +48,9 @@ public final class DocumentationSite {
     /** Answers a request for which {@link #isRequested} holds. */
     ApiResponse answer(ApiRequest request) {
         if (!has(FIRST_PAGE)) {
-            throw HttpErrors.notFound("This master was built without its documentation. Read the folder docs of"
-                    + " Covey's sources, or run './dev site' there to see why.");
+            throw HttpErrors.notFound(
+                    "This master does not have its documentation yet. A checkout builds it in the minutes"
+                            + " after its first start. If it stays missing, run './dev site' there to see why.");
         }
         List<String> segments = request.target().segments();
         if (segments.size() == 1) {

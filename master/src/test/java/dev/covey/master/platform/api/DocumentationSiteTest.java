@@ -111,7 +111,7 @@ final class DocumentationSiteTest {
     void aMasterWithoutTheSiteSaysSoAndLinksToNothing() throws IOException {
         Files.delete(folder.resolve("introduction.html.gz"));
         TestApiClient viewer = viewer();
-        assertThat(viewer.get("/docs/vpn").text()).contains("built without its documentation");
+        assertThat(viewer.get("/docs/vpn").text()).contains("does not have its documentation");
         assertThat(viewer.post(USERS, "{\"name\":\"ann\"}").text()).doesNotContain("/docs/");
     }
 }
