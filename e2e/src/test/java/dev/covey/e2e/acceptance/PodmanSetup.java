@@ -8,11 +8,6 @@ public final class PodmanSetup {
 
     private static final String SETTINGS = """
             mkdir -p /etc/containers
-            # A host sees the machine's files, and a network of the machine's Podman may have the same subnet.
-            if [ ! -e /etc/containers/own-networks ]; then
-                rm -rf /etc/containers/networks && mkdir -m 700 /etc/containers/networks
-                touch /etc/containers/own-networks
-            fi
             cat >/etc/containers/containers.conf <<'END'
             [containers]
             default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]

@@ -24,9 +24,6 @@ import org.junit.jupiter.api.Assumptions;
 public final class UpgradeLab {
     static final Duration BOUND = Duration.ofMinutes(12);
 
-    /** An edit for hosts with systemd, whose unit hides a checkout under /tmp. */
-    public static final String COPY_LIBRARIES = "cp -rL lib copy; rm -r lib; mv copy lib; ";
-
     private static final ReleaseVersion RELEASED = ReleaseSamples.previous().version();
 
     /** The version of the previous release. */

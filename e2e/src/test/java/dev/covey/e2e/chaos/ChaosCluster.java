@@ -227,9 +227,8 @@ final class ChaosCluster {
     synchronized void offerRelease() {
         if (releases == null) {
             releases = new UpgradeLab(machines, folder);
-            String copy = BuiltProgram.home().startsWith("/tmp") ? UpgradeLab.COPY_LIBRARIES : "";
             // Five nodes would each spend a minute on their class caches.
-            String edit = copy + "echo '#!/bin/sh' >bin/covey-warm";
+            String edit = "echo '#!/bin/sh' >bin/covey-warm";
             releases.releasePrevious(edit);
             releases.release(UpgradeLab.NEXT, edit);
         }

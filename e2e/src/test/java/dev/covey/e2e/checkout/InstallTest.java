@@ -10,10 +10,12 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script that a master hands to a bare machine, with a program that only says its name. */
+@Tag("integration")
 final class InstallTest {
     @TempDir
     Path work;
@@ -31,6 +33,7 @@ final class InstallTest {
         server = new FileServer();
         prefix = work.resolve("opt");
         bin = work.resolve("bin");
+        places.put("COVEY_DATA_DIR", work.resolve("data").toString()); // the machine may have a node of its own
     }
 
     @AfterEach

@@ -1,6 +1,7 @@
 package dev.covey.e2e.hostile;
 
 import dev.covey.e2e.lab.BuiltProgram;
+import dev.covey.e2e.lab.NodeLogs;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.net.FreePorts;
 import java.io.IOException;
@@ -150,6 +151,7 @@ final class LoopbackNode implements AutoCloseable {
 
     @Override
     public void close() {
+        NodeLogs.save("node.log", log);
         process.destroy();
         try {
             if (!process.waitFor(30, TimeUnit.SECONDS)) {

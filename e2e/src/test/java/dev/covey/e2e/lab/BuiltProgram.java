@@ -93,7 +93,8 @@ public final class BuiltProgram {
         if (cache.lastModified() < newest(home.resolve("lib").toFile())) {
             // The launcher takes a joining node for a worker, but here most of them are masters.
             String script = """
-                    export %s && cd '%s' && rm -f cache/*.aot &&
+                    export %s && cd '%s' && rm -f cache/*.aot || exit
+                    [ "$COVEY_WARM" != no ] || exit 0
                     $JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 '%s/tools/Lift.java' \
                         lib/picocli-*.jar lib/bc*-jdk18on-*.jar &&
                     bin/covey-warm server && ln -s server.aot cache/worker.aot

@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
@@ -24,6 +26,12 @@ import org.junit.jupiter.api.Assumptions;
 /** One machine of a lab. */
 public final class LabHost {
 
+    /** The directories of the machine in which hosts find the tests' files, Java, the program and its helpers. */
+    private static final List<String> NEEDED = Stream.of("java.io.tmpdir", "java.home", "covey.root", "covey.cache")
+            .flatMap(property -> Stream.ofNullable(System.getProperty(property)))
+            .toList();
+
+    private final Set<Path> nodeLogs = ConcurrentHashMap.newKeySet();
     private final String name;
     private final VirtualLink link;
     private final Set<HostCondition> conditions;
@@ -96,15 +104,6 @@ public final class LabHost {
      */
     public void setClock(Duration offset) {
         clock = FakeWallClock.environment(offset);
-        separateSharedMemory();
-    }
-
-    /** libfaketime names shared memory after process ids, which repeat from host to host. */
-    private void separateSharedMemory() {
-        if (holder != null && !clock.isEmpty()) {
-            String process = String.valueOf(firstProcess());
-            ShellRunner.must("nsenter", "-t", process, "-m", "-p", "-r", "mount", "-t", "tmpfs", "shm", "/dev/shm");
-        }
     }
 
     /** Mounts the control groups that hold its processor limit, as a real host has them. */
@@ -153,7 +152,7 @@ public final class LabHost {
         command.add(lab.resolve(name).toString());
         command.add(name);
         command.add(conditions.contains(HostCondition.UNLISTED_HOST_NAME) ? "" : name);
-        command.addAll(List.of(layers, System.getProperty("java.home")));
+        command.addAll(List.of(layers, String.join(":", NEEDED)));
         command.addAll(hidden);
         try {
             Path log = lab.resolve(name + ".boot.log");
@@ -167,7 +166,6 @@ public final class LabHost {
             }
             holder = process;
             init = process.children().findFirst().orElseThrow().pid();
-            separateSharedMemory();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -180,11 +178,12 @@ public final class LabHost {
                 "needs systemd and control groups of the first version");
         RunningProcess started = start(
                 "systemd",
-                "bash %s %s"
+                "bash %s %s %s"
                         .formatted(
                                 Objects.requireNonNull(LabHost.class.getResource("systemd.sh"))
                                         .getPath(),
-                                link.net()));
+                                link.net(),
+                                String.join(" ", NEEDED)));
         Awaitility.await("systemd runs").atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             systemd = started.descendant("/systemd").map(ProcessHandle::pid).orElse(0L);
             assertThat(tried(Duration.ofSeconds(10), "systemctl is-system-running"))
@@ -227,8 +226,11 @@ public final class LabHost {
         }
     }
 
-    /** Powers it off for good. */
+    /** Saves the logs of its node, and powers it off for good. */
     void remove() {
+        nodeLogs.forEach(log -> NodeLogs.save(String.valueOf(log.getFileName()), log));
+        NodeLogs.save(name + ".units.log", written("/var/log/units.log"));
+        NodeLogs.save(name + ".service.log", written("/var/lib/covey/log/covey.log"));
         powerOff();
         if (processor != null) {
             processor.remove();
@@ -281,6 +283,9 @@ public final class LabHost {
     public RunningProcess start(String label, String command) {
         try {
             Path log = lab.resolve(name + "." + label + ".log");
+            if (command.contains("bin/covey ")) {
+                nodeLogs.add(log);
+            }
             Process process = new ProcessBuilder(entering("exec " + command))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

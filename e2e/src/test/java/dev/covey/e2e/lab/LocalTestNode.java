@@ -2,10 +2,15 @@ package dev.covey.e2e.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.LoginContexts;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.fixtures.ShellRunner;
 import dev.covey.runtime.net.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,15 +39,17 @@ public final class LocalTestNode implements AutoCloseable {
         try {
             Process process = new ProcessBuilder(command(arguments + options))
                     .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
             process.getOutputStream().close();
             RunningProcess started = new RunningProcess(process, log);
             node = started;
+            // etcd and the VPN core have sessions of their own, and would outlive an interrupted test.
+            Runtime.getRuntime().addShutdownHook(new Thread(this::kill));
             Awaitility.await("the node is ready")
                     .atMost(BOUND)
-                    .until(() -> !started.alive() || started.output().contains("The node is ready."));
-            assertThat(started.output()).contains("The node is ready.");
+                    .until(() -> !started.alive() || Files.exists(folder.resolve("data/run/ready")));
+            assertThat(started.alive()).as(started::output).isTrue();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -56,9 +63,9 @@ public final class LocalTestNode implements AutoCloseable {
                         .formatted(BuiltProgram.environment(), folder, BuiltProgram.home(), arguments));
     }
 
-    /** Runs a command that must succeed; returns what it prints. */
+    /** Runs a command that must succeed; returns what it prints. Its standard error goes to the node's log. */
     public String run(String arguments) {
-        List<String> command = command(arguments + " 2>/dev/null");
+        List<String> command = command(arguments + " 2>>" + folder.resolve("node.log"));
         return ShellRunner.run(BOUND, command).orThrow(command);
     }
 
@@ -67,10 +74,24 @@ public final class LocalTestNode implements AutoCloseable {
         return ShellRunner.run(BOUND, command(arguments)).output();
     }
 
-    @Override
-    public void close() {
+    /** Returns an API client with the rights of the node's owner. */
+    public ApiClient client() {
+        ApiTarget.Overrides local = new ApiTarget.Overrides(null, null, folder.resolve("data"));
+        return new ApiClient(ApiTarget.find(local, new LoginContexts(folder.resolve("logins"))));
+    }
+
+    /** Kills the node and all its programs, as a crash of its machine would. */
+    public synchronized void kill() {
         if (node != null) {
             node.close();
+            node = null;
+            new DataDirectory(folder.resolve("data")).stopDaemons();
+            NodeLogs.save(folder.getFileName() + ".log", folder.resolve("node.log"));
         }
+    }
+
+    @Override
+    public void close() {
+        kill();
     }
 }

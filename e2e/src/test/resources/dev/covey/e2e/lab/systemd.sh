@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs systemd as the first process of a new PID namespace on a host. It gets a control group of its
 # own as its root and none of the machine's units, so it touches nothing outside the host.
-# usage: systemd.sh GROUP
+# usage: systemd.sh GROUP [DIRECTORY_THAT_NODES_NEED…]
 set -eu
 controllers=(cpu cpuacct cpuset memory devices freezer blkio pids systemd)
 
@@ -43,6 +43,11 @@ printf '[Manager]\nDefaultEnvironment="%s" "%s" "%s"\n' "JAVA_HOME=$JAVA_HOME" \
 mkdir -p /etc/systemd/system/service.d
 printf '[Service]\nStandardOutput=append:/var/log/units.log\n' \
     >/etc/systemd/system/service.d/log.conf
+# Covey's unit has a private /tmp, which would hide a checkout or a cache that lies there.
+mkdir -p /run/systemd/system/covey.service.d
+for needed in "${@:2}"; do
+    [[ ! $needed =~ ^(/var)?/tmp/ ]] || printf '[Service]\nBindPaths=%s\n' "$needed"
+done >/run/systemd/system/covey.service.d/checkout.conf
 
 mount_groups
 for each in "${controllers[@]}"; do
@@ -53,4 +58,10 @@ for each in "${controllers[@]}"; do
     fi
     echo $$ >"$group/cgroup.procs"
 done
+# systemd also uses the unified hierarchy. It does not set up a group that it finds there already.
+mkdir /sys/fs/cgroup/unified
+if mount -t cgroup2 cgroup /sys/fs/cgroup/unified; then
+    group=/sys/fs/cgroup/unified$(sed -n 's/^0:://p' /proc/self/cgroup)/$1/$(date +%s%N)
+    mkdir -p "$group" && echo $$ >"$group/cgroup.procs"
+fi
 exec unshare --cgroup --pid --fork --mount-proc bash "$0"

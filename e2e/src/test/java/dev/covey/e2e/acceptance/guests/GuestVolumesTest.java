@@ -204,12 +204,12 @@ final class GuestVolumesTest {
     @Order(9)
     void aGuestOnASharedPoolMigratesAndFailsOver() {
         GuestLab lab = CLUSTER.get();
+        String nas = "/dev/shm/machine/" + directory.getFileName();
         LabHost two = workers.getFirst();
         Stream.of(lab.master, two).forEach(host -> host.run("mkdir /srv/local"));
         assertThat(lab.refused("pool create nas --driver shared --source /srv/local --on" + " master,two"))
                 .contains("Worker 'two' cannot use the pool", "is mounted");
-        assertThat(lab.covey("pool create nas --driver shared --source " + directory))
-                .contains("on 2 workers");
+        assertThat(lab.covey("pool create nas --driver shared --source " + nas)).contains("on 2 workers");
         lab.covey("instance create vm %s --pool nas --node master".formatted(GuestLab.TINY));
         lab.awaitBoot("vm");
         String boot = lab.exec("vm", "echo shared >/data/file; sync; cat /proc/sys/kernel/random/boot_id");
@@ -217,8 +217,7 @@ final class GuestVolumesTest {
         assertThat(lab.exec(
                         "vm", "echo 3 >/proc/sys/vm/drop_caches; cat /data/file" + " /proc/sys/kernel/random/boot_id"))
                 .isEqualTo("shared\n" + boot);
-        assertThat(lab.master.tried(
-                        Duration.ofSeconds(20), "qemu-io -f raw -c 'read 0 512' %s/*/*-0".formatted(directory)))
+        assertThat(lab.master.tried(Duration.ofSeconds(20), "qemu-io -f raw -c 'read 0 512' %s/*/*-0".formatted(nas)))
                 .as("a second writer")
                 .contains("lock");
         lab.covey("instance update vm --node= --shutdown-timeout 1s");
@@ -232,6 +231,6 @@ final class GuestVolumesTest {
         assertThat(lab.refused("pool delete nas")).contains("vm-root");
         lab.covey("instance delete vm --yes");
         VpnTestCluster.until("the pool is empty", () -> lab.machines.exit(lab.master, "pool delete nas") == 0);
-        assertThat(lab.master.run("find %s -type f".formatted(directory))).isBlank();
+        assertThat(lab.master.run("find %s -type f".formatted(nas))).isBlank();
     }
 }

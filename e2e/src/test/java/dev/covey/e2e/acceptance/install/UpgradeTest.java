@@ -123,9 +123,9 @@ public final class UpgradeTest {
     }
 
     private static void singleMaster(TestMachines machines, UpgradeLab lab) {
-        lab.releasePrevious(UpgradeLab.COPY_LIBRARIES);
-        lab.release(PATCH, UpgradeLab.COPY_LIBRARIES + BREAK_SERVER);
-        lab.release(NEXT, UpgradeLab.COPY_LIBRARIES + "cp $app/bin/covey-bundle bin");
+        lab.releasePrevious("");
+        lab.release(PATCH, BREAK_SERVER);
+        lab.release(NEXT, "cp $app/bin/covey-bundle bin");
         lab.signer.run("""
                 for v in $(cat covey-*/VERSION); do make_deb covey-$v $(machine) $v; done
                 mkdir -p apt/pool; mv covey-*/*.deb apt/pool

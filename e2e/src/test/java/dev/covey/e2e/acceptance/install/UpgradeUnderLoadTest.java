@@ -63,8 +63,7 @@ final class UpgradeUnderLoadTest {
                     .tarball()
                     .file();
             // Copies of the daemons make this a package of many chunks.
-            lab.release(
-                    NEXT, UpgradeLab.COPY_LIBRARIES + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
+            lab.release(NEXT, "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
             master = machines.host("master", 1);
             cluster = new TrafficLab(machines, () -> master, List.of(machines.host("one", 2), machines.host("two", 3)));
             masters = List.of(master, machines.host("second", 5), machines.host("third", 6));
