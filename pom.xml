@@ -175,7 +175,7 @@
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <!-- For mvn verify, ./dev docs and IDEs. ./dev test starts JUnit itself: see tools/test. -->
-            <excludedGroups>acceptance,long,heat</excludedGroups>
+            <excludedGroups>integration,journey,acceptance,long,heat</excludedGroups>
             <argLine>"@${maven.multiModuleProjectDirectory}/tools/test/jvm.options"</argLine>
             <systemPropertyVariables>
               <covey.root>${maven.multiModuleProjectDirectory}</covey.root>

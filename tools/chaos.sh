@@ -14,8 +14,8 @@ dev_chaos() {
     plan=-Dcovey.minutes=${minutes:=10}
     [ -z "$steps" ] || plan=-Dcovey.steps=$steps
     # The last round, the start and the final checks come on top of the minutes.
-    job_limit_seconds=$((minutes * 60 + 14400)) slow_seconds=$job_limit_seconds
-    failure_lines=0
+    job_limit_seconds=$((minutes * 60 + 14400))
+    failure_lines=0 progress_seconds=600
     rm -f "$log"
     (tail -F -s 0.1 --pid=$$ "$log" 2>/dev/null &)
     dev_test ChaosTest "-Dcovey.seed=$seed" "$plan"

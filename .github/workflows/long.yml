@@ -13,15 +13,32 @@ jobs:
   test:
     name: ./dev ${{ matrix.command }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 350
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
         command:
-          - test --long --heat acceptance
-          - test --long unit conformance scenarios store
+          - test --long --shard=1
+          - test --long --shard=2
+          - test --long --shard=3
+          - test --long --shard=4
+          - test --long --shard=5
+          - test --long --shard=6
+          - test --long --shard=7
+          - test --long --shard=8
+          - test --long --shard=9
+          - test --long --shard=10
+          - test --long --shard=11
+          - test --long --shard=12
+          - test --long --shard=13
+          - test --long --shard=14
+          - test --long --shard=15
+          - test --long --shard=16
+          - test --long --shard=17
           # Each run has a new seed, and prints it.
           - chaos --minutes 120
+          - fuzz 10m
+          - advisories
     # The tests need root on Debian, and make servers out of namespaces.
     container:
       image: debian:12

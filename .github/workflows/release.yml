@@ -24,6 +24,7 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$PWD"
+      - run: ./dev advisories
       - run: ./dev release --twice
       - name: The tag names the version that was built
         run: test "v$(cat build/release/VERSION)" = "$GITHUB_REF_NAME"

@@ -15,6 +15,21 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  # Shows that the first tier needs neither root nor the tests' packages.
+  newcomer:
+    name: ./dev test, as an ordinary user
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    container:
+      image: debian:12
+      options: --init
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: useradd -m anna && chown -R anna . && runuser -u anna ./dev test
+
   test:
     name: ./dev ${{ matrix.command }}
     runs-on: ubuntu-24.04
@@ -22,7 +37,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [lint, test, test --e2e]
+        command: [lint, test --all]
     # The tests need root on Debian, and make servers out of namespaces.
     container:
       image: debian:12

@@ -4,6 +4,7 @@
 
 results=$root/build/test
 job_limit_seconds=1200
+job_niceness=0
 failure_lines=200
 repeatable=${BASH_SOURCE[0]%/*}/repeatable.txt
 
@@ -52,6 +53,25 @@ idle_percent() {
         END { print int(100 * idle / (all + 1)) }'
 }
 
+# show_progress SECONDS: names the running jobs at this interval, for as long as the run lasts.
+show_progress() {
+    local log running
+    while { sleep "$1" >/dev/null 2>&1 & wait $!; } && kill -0 $$ 2>/dev/null; do
+        running=''
+        for log in "$results"/*/*/log; do
+            [[ ! -e $log || -e ${log%log}result ]] || running+=" ${log#"$results"/}"
+        done
+        running=${running//\/log/}
+        printf '     %d:%02d, running:%s\n' $((SECONDS / 60)) $((SECONDS % 60)) \
+            "${running:- builds}"
+    done
+} 8>&-
+
+# Takes a niceness for the session, and a command. A positive one also holds without autogroups.
+# shellcheck disable=SC2016
+with_niceness=(sh -c '{ echo "$0" >/proc/self/autogroup; } 2>/dev/null
+    exec nice -n $(($0 > 0 ? $0 : 0)) "$@"')
+
 # run_job JOB FOLDER COMMAND...: runs the command in a folder of the checkout; returns its status.
 run_job() {
     local job=$1 folder=$2 out=$results/$1 began=$SECONDS job_group status verdict=ok
@@ -59,8 +79,8 @@ run_job() {
     mkdir -p "$out"
     # Linux divides the processors among sessions first (autogroups). Without a session of its own,
     # a job would starve beside another job's daemons. timeout passes signals on to the whole group.
-    env -C "$root/$folder" setsid timeout -v -k 30 "$job_limit_seconds" "$@" \
-        >"$out/log" 2>&1 </dev/null 8>&- &
+    env -C "$root/$folder" setsid timeout -v -k 30 "$job_limit_seconds" \
+        "${with_niceness[@]}" "$job_niceness" "$@" >"$out/log" 2>&1 </dev/null 8>&- &
     job_group=$!
     wait $job_group
     status=$?
@@ -69,6 +89,7 @@ run_job() {
     if [ $status != 0 ]; then
         verdict=FAIL
         tail -n "$failure_lines" "$out/log" | cut -c1-400
+        [ ! -d "$out/nodes" ] || tail -v -n 15 "$out"/nodes/* | cut -c1-400
     fi
     printf '%-4s %4d s  %s\n' $verdict $((SECONDS - began)) "$job"
     return $status
@@ -87,6 +108,7 @@ run_tests() {
         mapfile -t again < <(read_reports "$out" | sed -n 's/^repeat\t//p')
         others=$(read_reports "$out" "${again[*]}")
         mkdir "$out/first-failure" && mv "$out/log" "$out"/*.xml "$out/first-failure"
+        [ ! -d "$out/nodes" ] || mv "$out/nodes" "$out/first-failure"
         [[ ${!#} != --select-class=* ]] || again=("${again[@]/#/--select-class=}")
         while [[ ${!#} == --select-class=* ]]; do set -- "${@:1:$#-1}"; done
         run_job "$@" "${again[@]}" && echo "$failures" >"$out/flaky" || status=1

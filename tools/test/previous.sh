@@ -15,7 +15,8 @@ previous_release() (
     git archive "$commit" | tar -C "$source" -x || exit 1
     # Upgrades need neither the console, the documentation nor class caches.
     rm -r "$source/console" "$source/tools/site"
-    COVEY_WARM=no "$source/covey" --version >&2 && mkdir "$home" &&
+    install -D -m 644 /dev/null "$source/console/dist/index.html"
+    COVEY_WARM=no with_go_settings "$source/covey" --version >&2 && mkdir "$home" &&
         cp -a "$source"/build/app/current/{bin,lib,share,runtime} "$home" && echo "$home"
 )
 
@@ -33,10 +34,9 @@ find_buf() {
 }
 
 export_previous_release() {
-    local go
     if [[ $classes == *.BreakingChangesTest* ]]; then
-        go=$(need_go) && COVEY_BUF=$(find_buf) && COVEY_OASDIFF=$(PATH=${go%/*}:$PATH \
-            go_program oasdiff "$oasdiff_version" github.com/oasdiff/oasdiff) ||
+        COVEY_BUF=$(find_buf) &&
+            COVEY_OASDIFF=$(go_program oasdiff "$oasdiff_version" github.com/oasdiff/oasdiff) ||
             die "Cannot get buf from npm, or oasdiff from the Go module proxy."
         export COVEY_BUF COVEY_OASDIFF
     fi

@@ -8,41 +8,45 @@ test_packages=(nftables iproute2 openssh-server openssh-client openssl curl proc
     vim-tiny nano rsync git inotify-tools python3-jsonschema yq socat ufw fail2ban
     haproxy keepalived podman runc iptables netavark conntrack busybox-static docker-registry
     qemu-system-x86 qemu-utils ovmf genisoimage dnsmasq-base xfsprogs btrfs-progs restic
-    grub-common python3-venv prometheus
+    grub-common python3-venv prometheus gcc libc6-dev bzip2 xz-utils zstd
     postgresql-15 python3-django python3-psycopg2 gunicorn)
 
+# What builds the guest images, and what cloud-init needs on a test host.
+image_packages=(apt-utils attr binutils cpio dosfstools e2fsprogs fdisk kmod mmdebstrap mtools
+    syslinux xz-utils)
+cloud_init_packages=(jq
+    python3-{configobj,jinja2,jsonpatch,netifaces,oauthlib,requests,serial,yaml})
+
+# Asks once for all packages, because the later steps run in the background.
 install_test_packages() {
-    local package missing=() packages=("${test_packages[@]}")
+    local packages=("${test_packages[@]}" "${image_packages[@]}") browser=chromium-headless-shell
     have dpkg-query || { say "not Debian or Ubuntu: tests use what is installed" && return 0; }
     # Large, and only needed to see that instances run with it as they do with Podman.
     [[ ! $classes =~ \.(Docker|DockerEngine|FirewallServices)Test ]] || have dockerd ||
         packages+=(docker.io)
+    [[ $classes != *.PastedLineTest* ]] || packages+=("${cloud_init_packages[@]}")
     # The headless shell needs half the processor time, but not every distribution has it.
-    has_package chromium-headless-shell || { is_root && apt_install chromium-headless-shell; } ||
-        packages+=(chromium)
+    grep -qsx ID=debian /etc/os-release || browser=chromium
     # It would take the place of another mail server, which somebody may need.
     [ -e /usr/sbin/sendmail ] || packages+=(opensmtpd)
-    for package in "${packages[@]}"; do
-        has_package "$package" || missing+=("$package")
-    done
-    [ ${#missing[@]} = 0 ] && return 0
-    if is_root; then
-        say "installing what the tests use: ${missing[*]}"
-        apt_install "${missing[@]}" || say "apt-get could not install them." \
-            "Tests that need them are skipped."
-    else
-        say "Tests that need a missing package are skipped. Install: ${missing[*]}"
-    fi
+    apt_install "${packages[@]}" $browser && return 0
+    [ "${CI:-}" != true ] || ! is_root || die "CI needs all of these packages."
+    export COVEY_INSTALL=no
+    say "Tests that need root or one of these packages are skipped."
 }
+
+# The tests' helpers carry little traffic, and compile faster without inlining. The standard library
+# keeps its settings, and comes from Go's build cache.
+unoptimized=('-gcflags=all=-l -dwarf=false' -gcflags=std=-dwarf=false)
 
 # go_program NAME VERSION PACKAGE [TAGS]: a program that tests use, built once.
 go_program() {
-    local home
+    local go home
     home=$(cache_dir)/$1-$2${4:+-${4//,/-}}
     [ -x "$home/$1" ] || {
-        have go || return 1
-        say "getting $1 $2 (Go module proxy; builds for a minute)"
-        GOBIN=$home CGO_ENABLED=0 GOFLAGS=-buildvcs=false timeout 1200 go install -trimpath \
+        go=$(need_go) || return 1
+        say "getting $1 $2 (Go module proxy)"
+        GOBIN=$home with_go_settings timeout --foreground 1800 "$go" install "${unoptimized[@]}" \
             -ldflags='-s -w -buildid=' -tags "${4:-}" "$3@$2" >/dev/null 2>&1 </dev/null
     }
     [ -x "$home/$1" ] && echo "$home/$1"
@@ -56,13 +60,13 @@ find_sing_box() {
 
 # A third client. 'go install' refuses its go.mod, which replaces a module, so it is built in place.
 find_mihomo() {
-    local program source module=github.com/metacubex/mihomo@$mihomo_version
+    local go program source module=github.com/metacubex/mihomo@$mihomo_version
     program=$(cache_dir)/mihomo-$mihomo_version/mihomo
     [ -x "$program" ] || {
-        have go || return 1
+        go=$(need_go) || return 1
         say "getting mihomo $mihomo_version (Go module proxy; builds for two minutes)"
-        go mod download "$module" && source=$(go list -m -f '{{.Dir}}' "$module") &&
-            go_build "$source" . "$program"
+        "$go" mod download "$module" && source=$("$go" list -m -f '{{.Dir}}' "$module") &&
+            go_build "$source" . "$program" '' "${unoptimized[@]}"
     }
     [ -x "$program" ] && echo "$program"
 }
@@ -77,7 +81,7 @@ find_pebble() {
     local program source=github.com/letsencrypt/pebble/v2
     program=$(go_program pebble "$pebble_version" "$source/cmd/pebble") || return
     [ -d "${program%/*}/certs" ] ||
-        cp -r "$(go env GOMODCACHE)/$source@$pebble_version/test/certs/localhost" \
+        cp -r "$("$(need_go)" env GOMODCACHE)/$source@$pebble_version/test/certs/localhost" \
             "${program%/*}/certs"
     echo "$program"
 }
@@ -95,13 +99,12 @@ need_history_checker() {
     echo "$program"
 }
 
-# Builds the Go programs that are not in the cache, and tells the tests where all of them are.
+# Builds the helpers that are not in the cache, and tells the tests where all of them are.
 export_go_programs() {
-    COVEY_XRAY=$(need_xray) || exit 1
     COVEY_SING_BOX=$(find_sing_box)
     COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble) COVEY_MIHOMO=$(find_mihomo)
-    etcd=$(need_etcd) && fs=$(need_fs) && COVEY_LINEARIZABILITY=$(need_history_checker) || exit 1
-    export COVEY_XRAY COVEY_SING_BOX COVEY_MIHOMO COVEY_S3_SERVER COVEY_PEBBLE COVEY_LINEARIZABILITY
+    COVEY_LINEARIZABILITY=$(need_history_checker) || exit 1
+    export COVEY_SING_BOX COVEY_MIHOMO COVEY_S3_SERVER COVEY_PEBBLE COVEY_LINEARIZABILITY
 }
 
 # Installs the generator of API clients if a chosen test needs it, and tells the test where it is.
@@ -133,8 +136,7 @@ export_cloud_init() {
         mkdir -p "$home" && (cd "$home" && apt-get download -qq cloud-init 2>/dev/null &&
             mv cloud-init_*.deb cloud-init.deb) || return 0
     fi
-    apt_install jq python3-{configobj,jinja2,jsonpatch,netifaces,oauthlib,requests,serial,yaml} &&
-        export COVEY_CLOUD_INIT=$home/cloud-init.deb
+    export COVEY_CLOUD_INIT=$home/cloud-init.deb
 }
 
 # Builds the images that the chosen tests boot, and tells the tests where they are.
@@ -145,7 +147,7 @@ export_guest_images() {
     [[ $classes != *.DebianGuestTest* ]] || images+=(debian)
     ! grep -qE '\.(SharedHost|DebianPackage|Debian13|ImperfectServers)Test$' <<<"$classes" ||
         images+=(debian13)
-    ! grep -qwFf <(journeys) <<<"$classes" || images+=(debian13)
+    ! grep -qwFf <(debian13_classes) <<<"$classes" || images+=(debian13)
     [[ $classes != *.Debian13Test* ]] || images+=(debian13-vm)
     [[ $classes != *.WordPressTest* ]] || images+=(wordpress)
     [ ${#images[@]} != 0 ] || return 0

@@ -1,4 +1,4 @@
-# Reads reports in JUnit's XML format as JUnit, Vitest and Playwright write them. Prints lines of
+# Reads reports in JUnit's XML format as JUnit, Vitest, Playwright and Go write them. Prints
 # tab-separated fields: for each test "passed", "failed" or "skipped", then its name and the reason;
 # for each class or file of tests "seconds", the sum of its tests' times, then its name; for each
 # one with a failed test "repeat" if the file that the variable "repeatable" names allows a second
@@ -38,16 +38,16 @@ function finish() {
 }
 
 # A wait ran out, and no assertion failed inside it.
-/^ *<(failure|error)[ \/>]/ && !in_text { in_failure = 1 }
+/^[ \t]*<(failure|error)[ \/>]/ && !in_text { in_failure = 1 }
 in_failure && /(type="|^Caused by: )org\.awaitility\.core\.ConditionTimeout/ { timeout = 1 }
 in_failure && /^Caused by: [^ ]*(Assertion|opentest4j)/ { timeout = 0 }
-/<\/(failure|error)>|^ *<system-/ { in_failure = 0 }
+/<\/(failure|error)>|^[ \t]*<system-/ { in_failure = 0 }
 
 # Output and stack traces may quote anything, reports included.
 in_text { in_text = !/\]\]>/ || /<!\[CDATA\[/; next }
 /<!\[CDATA\[/ && !/\]\]>/ { in_text = 1 }
 
-/^ *<testcase / {
+/^[ \t]*<testcase / {
     finish()
     state = "passed"
     class = attribute($0, "classname")
@@ -55,8 +55,8 @@ in_text { in_text = !/\]\]>/ || /<!\[CDATA\[/; next }
     time = attribute($0, "time"); gsub(/,/, "", time)
     if (class == "" || !index(left_out, " " class " ")) seconds[class] += time
 }
-/^ *<(failure|error)[ \/>]/ { state = "failed"; reason = why($0) }
-/^ *<skipped[ \/>]/ && state == "passed" { state = "skipped"; reason = why($0) }
+/^[ \t]*<(failure|error)[ \/>]/ { state = "failed"; reason = why($0) }
+/^[ \t]*<skipped[ \/>]/ && state == "passed" { state = "skipped"; reason = why($0) }
 END {
     finish()
     for (class in seconds) printf "seconds\t%.1f\t%s\n", seconds[class], class

@@ -3,34 +3,38 @@
 
 # test_classes EXCLUDED_TAGS: prints "LAYER/JOB MODULE CLASS" for each test class that does not
 # carry one of the tags, which are given as "long|heat". An acceptance class is a job of its own,
-# unless it uses the shared cluster; in other layers the classes of a module share one JVM. The tag
-# "e2e" stands for the acceptance classes that lack the tag "journey". A journey whose methods
-# carry "e2e" is not left out as one, because these methods need its cluster.
+# unless it uses the shared cluster; in other layers the classes of a module share one JVM. A class
+# in which only some methods carry the tag "integration" is in two layers.
 test_classes() {
     find [a-z]*/src/test/java -name '*Test.java' | LC_ALL=C sort | awk -F/ -v excluded="$1" '{
         class = $0; gsub(/^.*\/java\/|\.java$/, "", class); gsub(/\//, ".", class)
         layer = $1 == "store" ? "store" : $1 == "simulation" ? "scenarios" : "unit"
-        if (class ~ /Conformance/) layer = "conformance"
-        if (class ~ /\.e2e\.rules\./) layer = "static"
-        shared = journey = e2e_methods = left_out = 0
+        if (class ~ /\.e2e\.rules\./) layer = "rules"
+        shared = mixed = left_out = 0
         while ((getline line < $0) > 0) {
             if (line ~ /^ *@Tag\("acceptance"/) layer = "acceptance"
+            if (line ~ /^@Tag\("journey"/) layer = "journey"
+            if (line ~ /^@Tag\("integration"/) layer = "integration"
+            if (line ~ /^ +@Tag\("integration"/) mixed = 1
             if (line ~ /^@Tag\("shared"/) shared = 1
-            if (line ~ /^@Tag\("journey"/) journey = 1
-            else if (line ~ "^@Tag[(]\"(" excluded ")\"") left_out = 1
-            if (line ~ /^ +@Tag\("e2e"/) e2e_methods = 1
+            if (line ~ "^@Tag[(]\"(" excluded ")\"") left_out = 1
         }
         close($0)
-        if (layer == "acceptance" && !journey && "e2e" ~ "^(" excluded ")$") left_out = 1
-        if (journey && !e2e_methods && "journey" ~ "^(" excluded ")$") left_out = 1
         job = shared ? "shared" : layer == "acceptance" ? substr($NF, 1, length($NF) - 5) : $1
         if (!left_out) print layer "/" job, $1, class
+        if (!left_out && mixed) print "integration/" job, $1, class
     }'
 }
 
-# Prints the simple names of the classes with the tag "journey".
-journeys() {
-    grep -rl '^@Tag("journey")' e2e/src/test/java | xargs basename -s .java
+# Prints the simple names of the classes that run with Debian 13's programs.
+debian13_classes() {
+    grep -rl '^@Tag("debian13")' e2e/src/test/java | xargs basename -s .java
+}
+
+# shard NUMBER: prints the arguments that shards.txt has for it, one on each line.
+shard() {
+    awk -v number="$1" '/^[0-9]/ && $1 == number { for (i = 2; i <= NF; i++) print $i }' \
+        tools/test/shards.txt
 }
 
 # only NAME...: keeps the lines of test_classes that have one of the names as layer, job or class.
@@ -46,10 +50,10 @@ as_jobs() {
         END { for (job in classes) print job classes[job] }'
 }
 
-# slowest_first FILE: sorts jobs by the results of an earlier run, so that no slow job starts last.
+# slowest_first FILE: sorts jobs by the seconds in the file, so that no slow job starts last.
 # Jobs that the file does not know come first, and among those the ones with the most classes.
 slowest_first() {
-    awk -v file="$1" 'BEGIN { while ((getline < file) > 0) seconds[$1] = $3 }
+    awk -v file="$1" 'BEGIN { while ((getline < file) > 0) seconds[$1] = $2 }
         { print ($1 in seconds ? seconds[$1] : 99999 + NF), $0 }' |
         sort -k1,1rn -k2,2 | cut -d' ' -f2-
 }
@@ -68,22 +72,23 @@ changed_files() {
 # compiled code. Affected.java finds the others.
 affected_by_path() {
     local file
-    echo static TestSelectionTest
+    echo rules static BreakingChangesTest TestSelectionTest
     for file; do
         case "$file" in
             pom.xml | .mvn/* | tools/versions.sh | tools/test/jvm.options | */package/share/jit.*)
-                echo unit conformance scenarios store acceptance console static/compiler
+                echo unit scenarios journey console go integration store acceptance browser
+                echo static/compiler
                 ;;
             console/e2e/real/* | console/e2e/page.ts | console/playwright.browser.ts)
-                echo console ConsoleInBrowserTest GuestInBrowserTest
+                echo browser ConsoleInBrowserTest GuestInBrowserTest
                 ;;
-            go/etcd/* | tools/go.sh) echo store conformance OneMachineTest ;;
+            go/etcd/* | tools/go.sh) echo go journey store OneMachineTest ;;
             */covey-demo | node/src/main/java/*/demo/*) echo DemoTest ;;
-            go/xray/*) echo unit/agent ProtocolsTest VpnServiceTest DemoTest ;;
+            go/xray/*) echo go journey integration/agent ProtocolsTest VpnServiceTest DemoTest ;;
             compatibility/*) echo ClusterSamplesTest UpgradeTest ;;
-            go/fs/*) echo ConfigFilesTest ;;
+            go/fs/*) echo go ConfigFilesTest ;;
             tools/gates | tools/GateKeys.java) echo static/compiler GateKeysTest ;;
-            console/* | tools/node.sh) echo console ;;
+            console/* | tools/node.sh) echo console browser ;;
             docs/openapi.json)
                 echo console OpenApiGoldenTest GeneratedClientTest ApiFieldNamesTest
                 ;;
@@ -103,10 +108,10 @@ affected_by_path() {
                     node/src/test/java/dev/covey/node/bundle/*Test.java
                 echo OneMachineTest PackagedTest
                 ;;
-            master/src/main/*) echo console ClusterOnHostsTest ;;
-            simulation/src/test/java/*) echo console ;;
+            master/src/main/*) echo console browser journey ClusterOnHostsTest ;;
+            simulation/src/test/java/*) echo console browser ;;
             # Every acceptance test runs the whole program; this one uses most of it.
-            */src/main/* | */pom.xml) echo ClusterOnHostsTest ;;
+            */src/main/* | */pom.xml) echo journey ClusterOnHostsTest ;;
         esac
     done
 }

@@ -1,22 +1,12 @@
 # shellcheck shell=bash
 # Prints what a test run ends with. Expects the functions of jobs.sh.
 
-# A run that takes longer ends with a warning.
-slow_seconds=1200
-
 # Prints "JOB STATUS SECONDS" for each job. One that left no result was killed, and has failed.
 job_results() {
     local out
     for out in "$results"/*/*; do
         [ ! -d "$out" ] || echo "${out#"$results"/} $(cat "$out/result" 2>/dev/null || echo 1 0)"
     done
-}
-
-# remember_results FILE: puts this run's results into the file, and keeps those of other jobs.
-remember_results() {
-    local merged
-    merged=$({ job_results && cat "$1" 2>/dev/null; } | awk '!seen[$1]++')
-    echo "$merged" >"$1"
 }
 
 # A job that failed without a failed test, by a crash or its time limit, counts as one failure.
@@ -28,9 +18,19 @@ failed_jobs() {
     done
 }
 
-# summary SECONDS: succeeds if tests ran and nothing failed.
+# forbid_skips LAYER...: fails each job of these layers that has skipped a test.
+forbid_skips() {
+    local job
+    job_results | while read -r job _; do
+        [[ " $* " == *" ${job%/*} "* ]] &&
+            grep -q '^skipped' <<<"$(read_reports "$results/$job")" &&
+            fail_job "$job" "$job skipped a test. A test that can skip needs the tag 'integration'."
+    done
+}
+
+# summary SECONDS [HINT]: succeeds if tests ran and nothing failed.
 summary() {
-    local tests passed failed skipped rule
+    local tests passed failed skipped
     tests=$(read_reports "$results" && failed_jobs)
     echo "Slowest classes, in seconds:"
     grep '^seconds' <<<"$tests" | sort -k2,2rn |
@@ -43,13 +43,7 @@ summary() {
     find "$results" -name first-failure -printf 'repeated: see build/test/%P\n' 2>/dev/null
     sed -n 's/^skipped\t/skipped: /p' <<<"$tests"
     sed -n 's/^failed\t/failed: /p' <<<"$tests"
-    if [ "$1" -gt $slow_seconds ]; then
-        rule=$(printf '!%.0s' {1..80})
-        printf '%s\n' "$rule" \
-            "!! WARNING: this run took more than $((slow_seconds / 60)) minutes." \
-            "!! Find out what has become slow: see \"Keep the run short\" in docs/testing.md." \
-            "$rule"
-    fi
+    [ -z "${2:-}" ] || echo "$2"
     passed=$(grep -c '^passed' <<<"$tests")
     failed=$(grep -c '^failed' <<<"$tests")
     skipped=$(grep -c '^skipped' <<<"$tests")

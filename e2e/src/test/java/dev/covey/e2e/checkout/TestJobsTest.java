@@ -117,12 +117,25 @@ final class TestJobsTest {
     }
 
     @Test
-    void aRunOverTwentyMinutesWarnsAndStaysGreen() {
-        assertThat(run(GREEN + "summary 1200").out()).doesNotContain("WARNING");
-        BashRunner.Result slow = run("summary 1201");
+    void aSkippedTestFailsALayerThatMustSkipNone() {
+        assertThat(run(GREEN + "skip_job a/b 'needs c'; forbid_skips unit; summary 1")
+                        .exit())
+                .isZero();
+        assertThat(run("forbid_skips a; summary 1 hint").out()).endsWith("hint\n1 passed, 1 failed, 1 skipped\n");
+    }
 
-        assertThat(slow.out()).contains("WARNING").endsWith("!\n1 passed, 0 failed, 0 skipped\n");
-        assertThat(slow.exit()).isZero();
+    @Test
+    void aFailedJobPrintsTheEndOfEachNodesLog() {
+        assertThat(run("run_job a/b . sh -c 'mkdir $0; seq 99 >$0/m1; echo why >$0/m2; false' $results/a/b/nodes")
+                        .out())
+                .containsSubsequence("m1", "\n99\n", "m2", "why", "FAIL");
+    }
+
+    @Test
+    void theProgressNamesOnlyTheJobsThatStillRun() {
+        assertThat(run(GREEN + "plan_jobs a/b a/c; touch $results/a/b/log; show_progress 0.01 | head -n 1")
+                        .out())
+                .endsWith("running: a/b\n");
     }
 
     @Test

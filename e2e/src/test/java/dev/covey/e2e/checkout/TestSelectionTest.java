@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,14 +17,14 @@ final class TestSelectionTest {
     private static final String RUN_IN_A_GUEST = "dev.covey.agent.guests.volumes.(LvmThin|Zfs|Nfs)Conformance";
 
     @Test
-    void everyConcreteClassWithTestsIsInExactlyOneJob() {
+    void everyConcreteClassWithTestsIsInAJob() {
         List<String> withTests = lines("""
                         grep -rlE '^ *@(Parameterized|Repeated)?Test|extends [A-Za-z]*Conform' \\
                             [a-z]*/src/test/java | xargs grep -L '^[a-z ]*abstract class' |
                             sed 's:.*/java/::; s/.java$//' | tr / .
                         """);
 
-        assertThat(lines("test_classes none | as_jobs | cut -d' ' -f3- | tr ' ' '\\n'"))
+        assertThat(lines("test_classes none | as_jobs | cut -d' ' -f3- | tr ' ' '\\n' | sort -u"))
                 .hasSizeGreaterThan(100)
                 .containsExactlyInAnyOrderElementsOf(withTests.stream()
                         .filter(name -> !name.matches(RUN_IN_A_GUEST))
@@ -39,16 +38,18 @@ final class TestSelectionTest {
     }
 
     @Test
-    void eachAcceptanceClassRunsByDefaultOrWithE2e() {
-        List<String> journeys = lines("test_classes e2e | only acceptance");
-        List<String> others = lines("test_classes journey | only acceptance");
+    void aClassWithSomeIntegrationTestsIsInBothTiers() {
+        assertThat(lines("test_classes long | only DirectoryTargetTest ChainTest | cut -d' ' -f1"))
+                .containsExactly("integration/agent", "unit/master", "integration/master");
+    }
 
-        assertThat(journeys).hasSize(4);
-        assertThat(journeys.stream().filter(others::contains).map(line -> line.split(" ")[0]))
-                .as("journeys that have further tests")
-                .containsExactly("acceptance/ClusterOnHostsTest", "acceptance/InstancesTest");
-        assertThat(Stream.concat(journeys.stream(), others.stream()).distinct())
-                .containsExactlyInAnyOrderElementsOf(lines("test_classes none | only acceptance"));
+    @Test
+    void theNightlyWorkflowRunsEveryShardAndTheShardsHaveEveryLongTest() {
+        List<String> nightly = lines("sed -n 's/.*--shard=//p' .github/workflows/long.yml");
+
+        assertThat(nightly).isEqualTo(lines("grep -o '^[0-9]*' tools/test/shards.txt | uniq"));
+        assertThat(lines("for n in %s; do shard $n; done | grep -v ^-".formatted(String.join(" ", nightly))))
+                .hasSameElementsAs(lines("grep -rlE '^ *@Tag..(long|heat)' [a-z]*/src/test | xargs basename -s .java"));
     }
 
     @Test
@@ -60,7 +61,7 @@ final class TestSelectionTest {
 
     @Test
     void newJobsStartFirstAndThenTheSlowest(@TempDir Path directory) throws IOException {
-        Path earlier = Files.writeString(directory.resolve("results"), "fast 0 9\nslow 0 80\n");
+        Path earlier = Files.writeString(directory.resolve("results"), "fast 9\nslow 80\n");
 
         assertThat(lines("printf '%s\\n' fast new slow | slowest_first " + earlier))
                 .containsExactly("new", "slow", "fast");
@@ -98,7 +99,7 @@ final class TestSelectionTest {
     @Test
     void filesThatNoClassRefersToSelectTestsByTheirPath() {
         assertThat(lines("affected_by_path console/src/main.tsx"))
-                .containsExactly("static TestSelectionTest", "console");
+                .containsExactly("rules static BreakingChangesTest TestSelectionTest", "console browser");
         assertThat(lines("test_classes long | only $(affected_by_path README.md dev runtime/pom.xml)"))
                 .map(line -> line.substring(line.lastIndexOf('.') + 1))
                 .contains("DocumentedCommandsTest", "ClusterOnHostsTest", "LauncherTest");

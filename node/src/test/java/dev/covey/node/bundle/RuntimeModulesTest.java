@@ -17,9 +17,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Java runtime of the package is linked from a list of modules, in {@code covey-bundle}. */
+@Tag("integration")
 final class RuntimeModulesTest {
 
     /** Only unused parts of libraries touch the desktop: JavaBeans, and images in mail. */

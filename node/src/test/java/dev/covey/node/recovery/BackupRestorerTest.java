@@ -43,10 +43,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An empty machine takes the place of the master {@code m3}, which wrote the backup. */
+@Tag("integration")
 class BackupRestorerTest {
 
     private static final IdGenerator IDS = IdGenerator.secure();

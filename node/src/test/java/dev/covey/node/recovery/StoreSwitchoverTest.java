@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store of the new epoch, and how it takes the old one's place. */
+@Tag("integration")
 class StoreSwitchoverTest {
 
     private static final long LEAP = 1L << 40;

@@ -29,10 +29,12 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Strangers, and people who err, at the page of a machine that belongs to no cluster. */
+@Tag("integration")
 class JoinPageTest {
 
     private static final int PORT_BASE = FreePorts.block();

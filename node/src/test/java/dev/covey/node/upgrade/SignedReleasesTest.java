@@ -15,10 +15,12 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Releases are signed by gpg, checked by gpgv, and served by a real web server. */
+@Tag("integration")
 final class SignedReleasesTest {
     private final Path folder;
     private final ReleaseSigner signer;

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The masters' profiles in real apps, against the agent's real core. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 final class ProtocolsTest {
 
     private static final Duration LONG = Duration.ofSeconds(30);

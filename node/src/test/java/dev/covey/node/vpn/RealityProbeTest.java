@@ -8,11 +8,13 @@ import dev.covey.node.master.RealityProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The real core's check against real TLS servers. */
+@Tag("integration")
 final class RealityProbeTest {
     @ParameterizedTest
     @CsvSource({

@@ -36,11 +36,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real core forwards imported subscription URLs to the real HTTP server, which limits each client. */
+@Tag("integration")
 final class SharedPortLimitsTest {
     private static final String NAME = "panel.example.org";
 

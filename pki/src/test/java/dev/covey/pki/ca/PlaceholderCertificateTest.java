@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ final class PlaceholderCertificateTest {
     private static final Duration YEAR = Duration.ofDays(365);
 
     @Test
+    @Tag("integration")
     void itHasTheStructureOfOpenSslsDefault(@TempDir Path directory) throws Exception {
         Process openssl = new ProcessBuilder(
                         ("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365"

@@ -11,12 +11,18 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreRow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 
 /** What rows must be to each other, whoever wrote at the same moment. */
 final class IntegrityChecks {
+
+    /** The name in each specification, by the identity of its bytes. Most rows stay the same from check to check. */
+    private static final Map<byte[], String> NAMES = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Resources store;
     private final List<String> breaches = new ArrayList<>();
@@ -47,7 +53,9 @@ final class IntegrityChecks {
                 check(ids.contains(text(name)), name.key() + " is the name of nothing");
             }
             for (StoreRow spec : store.view().list(Key.specPrefix(kind))) {
-                String name = RowCodec.read(kind, spec.value(), 0, _ -> {}).name();
+                String name = NAMES.computeIfAbsent(
+                        spec.value(),
+                        json -> RowCodec.read(kind, json, 0, _ -> {}).name());
                 boolean its = store.view()
                         .get(Key.nameRow(kind, name))
                         .filter(row -> text(row).equals(spec.id()))

@@ -53,7 +53,7 @@ final class RandomStoryTest {
     @TestFactory
     @Tag("long")
     Stream<DynamicTest> invariantsHoldInThousandsOfRandomStories() {
-        return LongStream.rangeClosed(FEW + 1, MANY)
+        return LongStream.rangeClosed(Long.getLong("covey.firstSeed", FEW + 1), Long.getLong("covey.lastSeed", MANY))
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> holds(seed)));
     }
 

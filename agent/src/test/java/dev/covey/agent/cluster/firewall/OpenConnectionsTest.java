@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Loads rules that drop everything into a network namespace whose connections nothing has tracked so far. */
+@Tag("integration")
 final class OpenConnectionsTest {
 
     /** The peer 10.9.0.2 is a node, and 10.9.0.3 is not. Each line names what still gets through. */

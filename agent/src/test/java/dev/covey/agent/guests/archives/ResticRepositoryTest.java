@@ -10,12 +10,14 @@ import dev.covey.wire.v1.StoredBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which backups the retention rules keep, in a real repository. */
 @Timeout(300)
+@Tag("integration")
 final class ResticRepositoryTest {
 
     private static final HostPrograms PROGRAMS = new HostPrograms("/usr/local/bin:/usr/bin:/bin");

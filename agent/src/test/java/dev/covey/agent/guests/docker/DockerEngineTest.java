@@ -3,6 +3,7 @@ package dev.covey.agent.guests.docker;
 import org.junit.jupiter.api.Tag;
 
 @Tag("long")
+@Tag("integration")
 final class DockerEngineTest extends ContainerEngineConformance {
 
     @Override

@@ -10,9 +10,11 @@ import java.net.NetworkInterface;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On a real bridge. Needs root and ip. */
+@Tag("integration")
 final class BridgeGatewayTest {
 
     private static final String ADDRESS = "10.213.12.1";

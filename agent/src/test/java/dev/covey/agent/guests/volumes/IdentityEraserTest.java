@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real file systems, of which no byte may tell a secret afterwards. */
+@Tag("integration")
 final class IdentityEraserTest {
 
     private static final List<String> SECRET_FILES = List.of(

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** Runs the suite of volume backends in a guest, because this kernel may lack what they need. */
 @Tag("long")
 @Timeout(3600)
+@Tag("integration")
 final class StorageGuestTest {
 
     /** Skips a suite that erases /dev/vda, unless this class has started it. */

@@ -19,9 +19,11 @@ import java.nio.channels.DatagramChannel;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a hoster would complain about, through the real core and kernel. */
+@Tag("integration")
 final class AbuseTest extends XrayFixture {
 
     static final byte[] DHT_PING = Json.utf8("d1:ad2:id20:abcdefghij0123456789e1:q4:ping1:t2:aa1:y1:qe");

@@ -25,9 +25,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three real cores in a row. Only the exit may reach the servers, so whatever arrives has taken the whole chain. */
+@Tag("integration")
 final class ChainTest extends XrayFixture {
 
     private static final String LINK = "33333333-3333-4333-8333-333333333333";

@@ -24,9 +24,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The real probing client against the real core. */
+@Tag("integration")
 final class InboundProberTest extends XrayFixture {
 
     private final StatusReporter report = new StatusReporter();

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An inbound of the real core that shares its port with a site on the same machine. */
+@Tag("integration")
 final class LocalMasqueradeTest extends XrayFixture {
 
     private static final String NAME = "shop.example.org";

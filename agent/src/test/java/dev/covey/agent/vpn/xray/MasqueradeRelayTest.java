@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What strangers get from an inbound. The site accepts any server name, as a CDN does. */
+@Tag("integration")
 final class MasqueradeRelayTest extends XrayFixture {
     @Test
     void anUnauthenticatedClientReachesOnlyTheMasqueradeSiteAndIsThrottled() throws Exception {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** From one command to traffic, through the loss of masters and the reboot of a worker. */
 @Tag("acceptance")
-@Tag("journey")
+@Tag("debian13")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ClusterOnHostsTest {
 
@@ -152,28 +152,24 @@ final class ClusterOnHostsTest {
 
     @Test
     @Order(9)
-    @Tag("e2e")
     void aSecondAddressOfAUserIsDisconnected() {
         sharedAccount().aSecondAddressIsCut(first(), cluster.worker(other().worker()), app);
     }
 
     @Test
     @Order(10)
-    @Tag("e2e")
     void aStandbyLimitsDevices() {
         sharedAccount().aStandbyRecordsADevice();
     }
 
     @Test
     @Order(11)
-    @Tag("e2e")
     void aSubscriptionUrlOutlivesTwoMasterSwaps() {
         new ImportedUrlChapter(cluster, app).run();
     }
 
     @Test
     @Order(12)
-    @Tag("e2e")
     void aWorkerLimitsDevices() {
         sharedAccount()
                 .aWorkerRecordsADevice(
@@ -182,7 +178,6 @@ final class ClusterOnHostsTest {
 
     @Test
     @Order(13)
-    @Tag("e2e")
     void theTrafficHistoryIsRestored() {
         sharedAccount().theHistoryIsRestored(cluster.workers().getLast());
     }

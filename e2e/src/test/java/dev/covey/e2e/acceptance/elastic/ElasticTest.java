@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  * request fails.
  */
 @Tag("acceptance")
-@Tag("journey")
+@Tag("debian13")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ElasticTest {
 

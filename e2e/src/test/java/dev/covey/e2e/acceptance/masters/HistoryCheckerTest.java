@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * {@code ORIGIN/GENERATION/NOTE}. The note of a write defaults to its id. Attempts follow each other, unless {@code &}
  * joins them. Each history starts with {@code a POST 201 a/1/a}. A user's number is the length of its origin.
  */
+@Tag("integration")
 final class HistoryCheckerTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

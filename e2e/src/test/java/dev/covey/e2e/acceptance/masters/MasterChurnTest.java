@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  * etcd process is killed or frozen, or its host is cut off. {@code -Dcovey.seed=N} repeats the choice of faults.
  */
 @Tag("acceptance")
-@Tag("journey")
+@Tag("debian13")
 final class MasterChurnTest {
 
     private static final Duration OUTAGE = Duration.ofSeconds(3);

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the protocol and the API with those of the last release. */
+@Tag("integration")
 final class BreakingChangesTest {
 
     /** buf's exit code when it has findings. */

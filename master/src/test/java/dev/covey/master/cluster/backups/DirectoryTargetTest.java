@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class DirectoryTargetTest {
     }
 
     @Test
+    @Tag("integration")
     void aFullDiskLeavesNothingBehind() throws IOException, InterruptedException {
         Path small = Files.createDirectory(disk.resolve("small"));
         assumeTrue(

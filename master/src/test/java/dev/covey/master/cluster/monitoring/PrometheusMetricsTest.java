@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,6 +141,7 @@ final class PrometheusMetricsTest {
     }
 
     @Test
+    @Tag("integration")
     void promtoolAcceptsTheMetricsAndTheDashboardsQueries(@TempDir Path folder) throws Exception {
         promtool("check metrics <" + Files.writeString(folder.resolve("metrics"), scrape()));
         List<String> queries = dashboardQueries();
@@ -152,6 +154,7 @@ final class PrometheusMetricsTest {
     }
 
     @Test
+    @Tag("integration")
     void everyAlertFiresWhenItShouldAndNotBefore() throws Exception {
         Path cases = Path.of("src/test/resources/monitoring/alerts-test.yaml");
         assertThat(matches("- alertname: (\\w+)", Files.readString(cases)))

@@ -39,6 +39,7 @@ import tools.jackson.databind.JsonNode;
  * zone example.test.
  */
 @Tag("heat")
+@Tag("integration")
 class HeatClientTest {
 
     private static final String NAME = "covey-heat-test";

@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code FooView} becomes the schema {@code Foo}; records with other names are inlined.
  */
 public final class RecordSchemas {
+    private static final Map<Class<?>, String> JAVADOC = new ConcurrentHashMap<>();
     private static final Path ROOT = Path.of(System.getProperty("covey.root", ".."));
     private static final String UNWRAPPED = "x-unwrapped";
 
@@ -256,6 +258,10 @@ public final class RecordSchemas {
     }
 
     private static String javadoc(Class<?> type) {
+        return JAVADOC.computeIfAbsent(type, RecordSchemas::readJavadoc);
+    }
+
+    private static String readJavadoc(Class<?> type) {
         String host = type.getNestHost().getName();
         try {
             String source = Files.readString(

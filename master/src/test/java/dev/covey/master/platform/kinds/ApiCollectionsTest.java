@@ -4,10 +4,8 @@ import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.guests.instances.InstanceFailure;
-import dev.covey.master.platform.api.OpenApiDocument;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.EventReader;
-import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.storage.ImageSpec;
@@ -69,7 +67,7 @@ final class ApiCollectionsTest {
 
     private final ApiFixture fixture = new ApiFixture();
     private final TestApiClient root = fixture.start().root();
-    private final JsonNode document = OpenApiDocument.of(MasterApi.endpoints(fixture.dependencies()));
+    private final JsonNode document = root.get("/v1/openapi.json").json();
 
     @AfterEach
     void stop() {

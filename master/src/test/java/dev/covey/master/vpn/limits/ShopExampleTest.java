@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs {@code examples/vpn-shop} against the real API, with the token that its README describes. */
 @Timeout(120)
+@Tag("integration")
 final class ShopExampleTest {
     private static final Path SCRIPT = Path.of(System.getProperty("covey.root", ".."), "examples/vpn-shop/shop.py");
 

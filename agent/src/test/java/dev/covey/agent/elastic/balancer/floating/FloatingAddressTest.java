@@ -22,10 +22,12 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two workers in network namespaces, with the real HAProxy and keepalived. The test is their client and member. */
+@Tag("integration")
 final class FloatingAddressTest {
 
     private static final Duration BOUND = Duration.ofSeconds(60);

@@ -33,10 +33,12 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients of the real HAProxy see. They send POST on plain sockets, so nothing is retried. */
+@Tag("integration")
 final class HaproxyTrafficTest {
 
     private static final Duration BOUND = Duration.ofSeconds(30);
