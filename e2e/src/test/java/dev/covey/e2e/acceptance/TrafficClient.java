@@ -27,7 +27,7 @@ public final class TrafficClient {
     /** The addresses at which the cluster is reached, as DNS would give them. */
     public static final String BALANCERS = "/root/balancers";
 
-    static final String WEB_SERVER = "11.77.0.21";
+    public static final String WEB_SERVER = "11.77.0.21";
 
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final AtomicInteger TURN = new AtomicInteger();

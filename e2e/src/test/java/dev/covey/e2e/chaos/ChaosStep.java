@@ -25,7 +25,7 @@ record ChaosStep(
     }
 
     static List<ChaosStep> all() {
-        return Stream.of(OperationSteps.ALL, MembershipSteps.ALL, FaultSteps.ALL)
+        return Stream.of(OperationSteps.ALL, MembershipSteps.ALL, FaultSteps.ALL, HostileSteps.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

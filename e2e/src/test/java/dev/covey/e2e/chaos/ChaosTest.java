@@ -3,7 +3,7 @@ package dev.covey.e2e.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.acceptance.TestMachines;
-import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.NodeLogs;
 import dev.covey.e2e.lab.TestImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,10 +24,8 @@ final class ChaosTest {
 
     /** What CI plays. The steps are named, because a new kind of step changes what every seed draws. */
     private static final String SHORT_RUN =
-            "kill:w1+kill:w2,restart:w1,kill:active,drain:w1,resize+systemd-reload@3,flush-firewall:w1,rollout,power-cut:holder";
-
-    private static final Path LOGS =
-            Path.of(System.getProperty("covey.root", ".."), "build/test/acceptance/ChaosTest/nodes");
+            "kill:w1+kill:w2,restart:w1,kill:active,drain:w1,resize+systemd-reload@3,flush-firewall:w1,"
+                    + "hostile-container:w1,hostile-user:w1+hung-program:w2,rollout,power-cut:holder";
 
     @Test
     void theClusterKeepsItsPromisesThroughOperationsAndFaults(@TempDir Path folder) {
@@ -44,7 +42,7 @@ final class ChaosTest {
             ChaosRun run = new ChaosRun(cluster);
             findings.addAll(run.play(rounds));
             if (!findings.isEmpty()) {
-                saveLogs(cluster);
+                saveEvents(cluster, folder.resolve("events"));
             }
             System.out.printf("%nTimeline, in seconds:%n%s%n", run.timeline());
             System.out.printf(
@@ -72,21 +70,8 @@ final class ChaosTest {
         };
     }
 
-    /** Saves the events and each node's log, and prints the end of each. */
-    private static void saveLogs(ChaosCluster cluster) throws IOException {
-        Files.createDirectories(LOGS);
-        for (LabHost node : cluster.nodes) {
-            save(node.name(), node.tried(ChaosCluster.SHORT, "cat /var/log/units.log"));
-        }
+    private static void saveEvents(ChaosCluster cluster, Path file) throws IOException {
         String events = cluster.machines.tried(cluster.masters.getFirst(), "events --last 1000");
-        save("events", String.join("\n", events.lines().toList().reversed()));
-        System.out.println("The complete logs are in " + LOGS.normalize());
-    }
-
-    private static void save(String name, String text) throws IOException {
-        Files.writeString(LOGS.resolve(name + ".log"), text);
-        List<String> lines = text.lines().toList();
-        System.out.println("==== " + name);
-        lines.subList(Math.max(0, lines.size() - 12), lines.size()).forEach(System.out::println);
+        NodeLogs.save("events.log", Files.write(file, events.lines().toList().reversed()));
     }
 }

@@ -43,7 +43,7 @@ final class ChaosTimeline {
 
     /** A step without a target, such as an upgrade, takes each node out of service in turn. */
     private static boolean alsoRemoves(TimelineEntry fault, TimelineEntry other) {
-        return !other.is(StepKind.CHANGE, StepKind.RULES_FLUSHED)
+        return !other.is(StepKind.CHANGE, StepKind.RULES_FLUSHED, StepKind.HOSTILE)
                 && !other.node().equals(fault.node())
                 && (other.master() == fault.master() || other.node().isEmpty());
     }

@@ -183,7 +183,7 @@ final class FaultSteps {
                         .anyMatch(text -> text.startsWith(reason + ":") && text.contains(name)));
     }
 
-    private static String doctor(ChaosCluster cluster, LabHost node) {
+    static String doctor(ChaosCluster cluster, LabHost node) {
         return cluster.machines.tried(node, "doctor --quick --timeout 2s");
     }
 }

@@ -19,7 +19,7 @@ final class LeftoverCheck {
             podman ps -a --format '{{.Names}}' 2>/dev/null | found container
             nft list ruleset 2>/dev/null | grep -v ' expires ' | grep -E '[ {](8000|8080)([ ,]|$)' | found rule
             ip -o address | grep -F .160/ | found address
-            grep /var/lib/covey/guests/ /proc/mounts | found mount
+            grep -e /var/lib/covey/guests/ -e /run/covey-disks/ /proc/mounts | found mount
             find /var/lib/covey/guests/{volumes/data,machines} -mindepth 1 -maxdepth 1 2>/dev/null | found disk
             grep -rlsF -D skip %s /var/lib/covey /var/lib/containers /var/log/units.log | found secret
             """.formatted(SECRET);

@@ -42,7 +42,9 @@ final class StatusChecker {
                         : !event.text().contains("It exited (exit code 0)");
             default ->
                 !event.severity().equals("alarm")
-                        || steps.anyMatch(entry -> entry.kind().isFault() || entry.is(StepKind.REMOVAL));
+                        || steps.anyMatch(entry -> entry.kind().isFault()
+                                || entry.is(StepKind.REMOVAL)
+                                || (entry.is(StepKind.HOSTILE) && event.reason().equals("degraded")));
         };
     }
 

@@ -27,13 +27,14 @@ enum StepKind {
     FULL_DISK,
     /** Another program on the target deletes its packet rules, so that requests may fail until the repair. */
     RULES_FLUSHED,
-
+    /** A container, a user or a program on the target misbehaves. No other workload may notice. */
+    HOSTILE,
     /** All masters are lost, and the cluster is restored from a backup. */
     RESTORE;
 
     boolean isFault() {
         return switch (this) {
-            case CHANGE, MAINTENANCE, EVACUATION, SHUTDOWN, SWAP, REMOVAL, RULES_FLUSHED -> false;
+            case CHANGE, MAINTENANCE, EVACUATION, SHUTDOWN, SWAP, REMOVAL, RULES_FLUSHED, HOSTILE -> false;
             case AGENT_FAULT, POWER_CUT, PARTITION, FULL_DISK, RESTORE -> true;
         };
     }
@@ -41,7 +42,8 @@ enum StepKind {
     /** Faults strike during planned work, but a careful administrator starts no two kinds of maintenance at once. */
     boolean mayOverlap(StepKind other) {
         Set<StepKind> both = EnumSet.of(this, other);
-        if (both.contains(RESTORE)) {
+        // Another step would excuse the failures that a hostile one must not cause.
+        if (both.contains(RESTORE) || both.contains(HOSTILE)) {
             return false;
         }
         // The lab makes a partition with rules, which a flush would end.

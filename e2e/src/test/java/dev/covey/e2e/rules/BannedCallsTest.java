@@ -1,6 +1,9 @@
 package dev.covey.e2e.rules;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.tngtech.archunit.core.domain.JavaAccess;
+import dev.covey.runtime.process.ExternalProgram;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,6 +30,20 @@ final class BannedCallsTest {
     private static final String TASKS = "take a Tasks of dev.covey.runtime.task as an argument";
     private static final String OUTPUT = "log it, or return it to the caller";
     private static final String NEW = "<init>";
+    private static final String PROGRAM = "use ExternalProgram, which has a time limit";
+
+    /** Each of these supervises a program that runs until it is stopped. */
+    private static final Set<String> STARTS_SERVICES = Set.of(
+            "ConfigFileTools",
+            "ConfigMount",
+            "ContainerFiles",
+            "DemoMachine",
+            "EtcdProcess",
+            "FreezeGuard",
+            "ManagedDaemon",
+            "PodmanService",
+            "ProcessWatchdog",
+            "RawTerminal");
 
     static Stream<Ban> bans() {
         return Stream.of(time(), randomness(), threads(), process()).flatMap(bans -> bans);
@@ -79,12 +96,14 @@ final class BannedCallsTest {
         List<String> outside = List.of("node", "cli");
         return Stream.of(
                 ban("java.lang.System", "exit", outside, "throw a ProblemException"),
-                ban("java.lang.Runtime", "exit halt exec", outside, "throw a ProblemException"),
+                ban("java.lang.Runtime", "exit halt", outside, "throw a ProblemException"),
+                ban("java.lang.Runtime", "exec", List.of(), PROGRAM),
+                ban("java.lang.ProcessBuilder", "", List.of("runtime.process"), PROGRAM),
                 ban("java.lang.Throwable", "printStackTrace", List.of(), OUTPUT),
                 ban("java.lang.Exception", "printStackTrace", List.of(), OUTPUT),
                 ban(
-                        "java.lang.ProcessBuilder",
-                        NEW,
+                        ExternalProgram.class.getName(),
+                        "of",
                         List.of("agent", "node", "cli", "store.etcd", "runtime.process"),
                         "masters start no program: let the agent's driver do it"));
     }
@@ -103,6 +122,29 @@ final class BannedCallsTest {
                 .filter(ban::covers)
                 .forEach(use -> violations.add(use.getOriginOwner().getName(), use.getDescription()));
         violations.assertNone();
+    }
+
+    @Test
+    void onlyServicesRunWithoutATimeLimit() {
+        Ban ban = ban(ExternalProgram.class.getName(), "startService", List.of(), PROGRAM);
+        assertThat(CompiledClasses.written()
+                        .filter(type -> type.getAccessesFromSelf().stream().anyMatch(ban::covers))
+                        .map(type -> type.getSimpleName()))
+                .containsExactlyInAnyOrderElementsOf(STARTS_SERVICES);
+    }
+
+    @Test
+    void applyOpensFilesOnlyThroughItsGuard() {
+        assertThat(CompiledClasses.written()
+                        .filter(type -> CompiledClasses.within(type.getPackageName(), List.of("cli.apply")))
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(
+                                use -> use.getTarget()
+                                        .getFullName()
+                                        .matches(
+                                                ".*\\.((Files|TextFile)\\.(read|new|lines)|File(InputStream|Reader|Channel)\\.).*"))
+                        .map(use -> use.getOriginOwner().getSimpleName()))
+                .containsOnly("ProjectFiles", "ManifestReader");
     }
 
     @Test

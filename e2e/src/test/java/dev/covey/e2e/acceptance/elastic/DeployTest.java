@@ -20,7 +20,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows {@code docs/deploying.md} with a real registry, while a client counts every request. */
 @Tag("acceptance")
-@Tag("e2e")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class DeployTest {
     private static final Duration BOUND = Duration.ofMinutes(3);
@@ -37,7 +36,7 @@ final class DeployTest {
                 image: localhost:5000/shop
                 ports: ["8001:80"]
                 volumes: ["files:/www/files"]
-                x-covey: {login: registry, healthPath: /, rollout: {minReady: 1}}
+                x-covey: {login: registry, healthPath: /, diskBytes: 100MiB, rollout: {minReady: 1}}
               queue:
                 image: localhost:5000/web:1
                 user: "33"
@@ -80,6 +79,7 @@ final class DeployTest {
         TestMachines.ready(master, first);
         TestMachines.ready(
                 worker, machines.start(worker, "join", "join " + machines.value(master, "join-info --role worker")));
+        machines.covey(master, "node update one --label image-pulls=trusted");
         machines.covey(master, "secret create registry --user ci --from-file - <<<its-secret");
         return new Hosts(machines, master, worker);
     }

@@ -71,6 +71,7 @@ final class WordPressTest {
         TestMachines.ready(hosts.master(), machines.startOptimized(hosts.master(), "first", "create lab --no-worker"));
         String join = "join " + machines.value(hosts.master(), "join-info --role worker");
         TestMachines.ready(hosts.worker(), machines.startOptimized(hosts.worker(), "join", join));
+        machines.covey(hosts.master(), "node update one --label image-pulls=always");
         return hosts;
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Guests run on workers, whatever becomes of agents and masters, and go when they are deleted. */
 @Tag("acceptance")
-@Tag("journey")
+@Tag("debian13")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class InstancesTest {
 
@@ -54,14 +54,12 @@ final class InstancesTest {
 
     @Test
     @Order(2)
-    @Tag("e2e")
     void anInstanceWritesMoreThanItsFlavorAllows() {
         CLUSTER.get().oneWritesTooMuch();
     }
 
     @Test
     @Order(3)
-    @Tag("e2e")
     void aCrashIsListedAsAFailure() {
         CLUSTER.get().oneCrashesAndIsDeleted();
     }
@@ -80,37 +78,32 @@ final class InstancesTest {
 
     @Test
     @Order(6)
-    @Tag("e2e")
     void oneWorkerPullsAnImageForAll() {
         CLUSTER.get().oneWorkerAsksARegistryForAll();
     }
 
     @Test
     @Order(7)
-    @Tag("e2e")
     void aSecretReachesOnlyItsWorkerAndANewValueRestartsItsUser() {
         CLUSTER.get().useSecrets();
     }
 
     @Test
     @Order(8)
-    @Tag("e2e")
     void aGuestReachesOnlyTheInternetAndTheAllowList() {
         CLUSTER.get().filterEgress();
     }
 
     @Test
     @Order(9)
-    @Tag("e2e")
     void instancesReachEachOtherOnlyInTheirNetwork() {
         CLUSTER.get().useNetworks();
     }
 
     @Test
     @Order(10)
-    @Tag("e2e")
-    void theInstanceThatWroteTooMuchIsStopped() {
-        CLUSTER.get().itWasStopped();
+    void theInstanceThatWroteTooMuchIsNamed() {
+        CLUSTER.get().itWasNamed();
     }
 
     @Test
@@ -127,7 +120,6 @@ final class InstancesTest {
 
     @Test
     @Order(13)
-    @Tag("e2e")
     void theLogOfACrashOutlivesItsContainer() {
         CLUSTER.get().readOldLog();
     }
@@ -157,7 +149,7 @@ final class InstancesTest {
                     .as("once more")
                     .contains("is ready");
             assertThat(machines.tried(master, "image import bad /etc/passwd")).contains("not a tar file");
-            machines.covey(master, "flavor create small --cpu 0.5 --memory 64MiB");
+            machines.covey(master, "flavor create small --cpu 0.5 --memory 64MiB --disk 100MB");
             assertThat(machines.tried(master, create("early", ""))).contains("There is no worker");
             machines.covey(master, "instance delete early --yes");
 
@@ -295,7 +287,9 @@ final class InstancesTest {
                     master,
                     "instance create greedy --image web --flavor cramped"
                             + " -- /bin/sh -c 'trap exit TERM; while sleep 1; do :; done'");
-            machines.covey(master, "instance exec greedy -- busybox dd if=/dev/zero of=/www/big bs=1M count=20");
+            assertThat(machines.tried(
+                            master, "instance exec greedy -- busybox dd if=/dev/zero of=/www/big bs=1M count=20"))
+                    .contains("No space left");
         }
 
         void oneCrashesAndIsDeleted() {
@@ -309,10 +303,10 @@ final class InstancesTest {
             machines.covey(master, "instance delete crash --yes");
         }
 
-        void itWasStopped() {
+        void itWasNamed() {
             until(
-                    "who wrote too much is stopped",
-                    () -> machines.covey(master, "events").contains("its flavor allows 10 MB"));
+                    "who wrote too much is named",
+                    () -> machines.tried(master, "nodes").contains("'greedy' has filled its disk"));
             machines.covey(master, "instance delete greedy --yes");
         }
 
@@ -377,6 +371,8 @@ final class InstancesTest {
             String pull = "image pull pulled %s --node one".formatted(reference);
             String login = " --login registry";
             machines.covey(master, "secret create registry --user ci --from-file - <<<another");
+            assertThat(machines.tried(master, pull + login)).contains("image-pulls=trusted");
+            machines.covey(master, "node update one --label image-pulls=trusted");
             assertThat(machines.tried(master, pull)).contains(reference, "authentication");
             assertThat(machines.tried(master, pull + login)).contains(reference, "authentication");
             machines.covey(master, "secret update registry --from-file - <<<its-secret");
@@ -396,6 +392,10 @@ final class InstancesTest {
                     () -> machines.tried(master, "nodes").contains("other workers: 'pulled'"));
             machines.covey(master, pull + login);
             until("the warning ends", () -> !machines.tried(master, "nodes").contains("'pulled'"));
+            String digest =
+                    one.run("cat /root/registry/docker/registry/v2/repositories/web/_manifests/tags/1/current/link");
+            machines.covey(master, "image pull pinned localhost:5000/web@" + digest.strip() + " --node one" + login);
+            machines.covey(master, "image delete pinned --yes");
             assertThat(one.run("podman images")).as("nothing is left").doesNotContain("5000");
         }
 
