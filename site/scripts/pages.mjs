@@ -59,9 +59,7 @@ export function writtenPages(root) {
       });
     files.set(page, markdown);
   }
-  const decisions = entries(files, (page) => page.startsWith("decisions/"));
-  const list = decisions.map(({ text, link }) => `- [${text}](${link})\n`).join("");
-  return files.set("decisions.md", `${files.get("decisions.md")}\n${list}`);
+  return files;
 }
 
 /**

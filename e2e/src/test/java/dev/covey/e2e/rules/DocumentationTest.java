@@ -1,5 +1,7 @@
 package dev.covey.e2e.rules;
 
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -37,6 +39,25 @@ final class DocumentationTest {
                 .filter(type -> type.tree().getModifiers().getFlags().contains(Modifier.PUBLIC))
                 .filter(type -> type.comment() == null)
                 .forEach(type -> violations.add(type.name(), "has no comment"));
+        violations.assertNone();
+    }
+
+    @Test
+    void theIndexListsEveryDecisionWithItsTitle() throws IOException {
+        RuleViolations violations = new RuleViolations(
+                "decision-index", "readers find decisions by area: add a row to docs/decisions/README.md");
+        Path folder = RepositoryFiles.ROOT.resolve("docs/decisions");
+        String index = Files.readString(folder.resolve("README.md"));
+        try (DirectoryStream<Path> records = Files.newDirectoryStream(folder, "0*.md")) {
+            for (Path file : records) {
+                String row = Files.readAllLines(file)
+                        .getFirst()
+                        .replaceFirst("# (\\d+)\\. (.*)", "| $1 | [$2](" + file.getFileName() + ") |");
+                if (!index.contains(row)) {
+                    violations.add(String.valueOf(file.getFileName()), "has no row that starts with " + row);
+                }
+            }
+        }
         violations.assertNone();
     }
 
