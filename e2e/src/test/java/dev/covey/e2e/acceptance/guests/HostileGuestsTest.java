@@ -8,7 +8,6 @@ import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.PodmanSetup;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.LabHost;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
@@ -115,6 +114,15 @@ final class HostileGuestsTest {
                 server.run("df -m --output=avail /mnt | tail -n 1").strip());
     }
 
+    /** Until the node has its ballast of 256 MiB again, the free space is about to shrink. */
+    private void awaitBallast() {
+        String blocks = "stat -c %b /var/lib/covey/agent/ballast/*/space || :";
+        until(
+                "the ballast is back",
+                BOUND,
+                () -> server.run(blocks).lines().mapToLong(Long::parseLong).sum() * 512 >= 256 << 20);
+    }
+
     private void awaitState(String instance, String text) {
         until(
                 instance + " shows " + text,
@@ -218,10 +226,7 @@ final class HostileGuestsTest {
         System.out.println(top);
         assertThat(top).containsPattern("box +Running").containsPattern("hog +Blocked");
         covey("instance delete hog --yes");
-        until(
-                "the ballast is back",
-                BOUND,
-                () -> Files.exists(server.path("/var/lib/covey/agent/ballast/first/space")));
+        awaitBallast();
         assertThat(server.run("pgrep -f 'covey-etcd.* serve$'")).isEqualTo(database);
     }
 
@@ -256,6 +261,7 @@ final class HostileGuestsTest {
                 () -> server.exitOf(BOUND, machines.command("instance update box --label full=yes")) == 0);
 
         server.run("rm /mnt/used /mnt/rest");
+        awaitBallast();
     }
 
     @Test
