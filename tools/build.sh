@@ -64,14 +64,15 @@ need_java() {
 
 # Builds console/dist, which goes into the program's jar, unless it is up to date.
 build_console() {
-    local node log=$root/build/console.log
+    local node log=$root/build/console.log began=$root/build/console.began
     # Only what the page is made of counts; a changed test or comment builds once too often.
     [ -z "$(cd "$root" && find console/* \( -name node_modules -o -name dist -o -name target \) \
         -prune -o -newer console/dist/index.html -print -quit 2>&1)" ] && return 0
     node=$(find_node || get_node) || return 1
     (
         cd "$root/console" && export PATH="$node:$PATH"
-        npm_install && npm run build
+        # The page gets the time of the build's start, so an edit during the build is newer.
+        npm_install && touch "$began" && npm run build && touch -r "$began" dist/index.html
     ) >"$log" 2>&1 </dev/null && return 0
     tail -n 20 "$log" >&2
     say "The console failed to build. The log is $log."
@@ -200,6 +201,9 @@ add_site() {
 
 has_extras() { [ -e "$app/extras" ] && [ -z "$(site_sources -newer "$app/extras" -print -quit)" ]; }
 
+# Whether a newer build exists, so that this one will not start again.
+is_replaced() { [ -e "$root/build/app/current" ] && [ ! "$app" -ef "$root/build/app/current" ]; }
+
 # ensure_extras [--nonblock]: adds the documentation and the class caches to the built program. What
 # was interrupted is repeated at the next start, and what failed is repeated after the next change.
 ensure_extras() {
@@ -209,22 +213,26 @@ ensure_extras() {
     # Only the next start needs the class caches, so in the background a test run goes first.
     [ -t 2 ] || flock -w 900 "$root/build/test.lock" true
     # The class caches halve a master's start. The one for workers would take as long again.
-    [ -e "$app/cache/server.aot" ] || "$app/bin/covey-warm" server >/dev/null 2>&1 </dev/null 7>&-
+    [ -e "$app/cache/server.aot" ] || is_replaced ||
+        "$app/bin/covey-warm" server >/dev/null 2>&1 </dev/null 7>&-
     mv "$app/extras.new" "$app/extras"
 } 7>"$app/extras.lock"
 
 # Runs ensure_extras in the background, unless that could take the node's memory.
 start_extras() {
+    # Nobody saw the messages of an earlier run in the background.
+    ! grep -s 'failed to build' "$app/extras.log" >&2 || rm -f "$app/extras.log"
     ! has_extras && [ -w "$app" ] || return 0
     if [ "$(available_megabytes)" -lt 2500 ]; then
         ensure_extras --nonblock
         return
     fi
     flock -n "$app/extras.lock" true || return 0
-    say "the documentation and the class caches follow in the background"
+    say "the documentation and the class caches follow in the background; that takes a few" \
+        "minutes, and goes on if this command ends"
     # In a process group of its own, it does not end with the command's Ctrl-C.
     (
         set -m
         { renice -n 19 -p $BASHPID; ensure_extras --nonblock; } &
-    ) >/dev/null 2>&1 </dev/null
+    ) >"$app/extras.log" 2>&1 </dev/null
 }

@@ -3,8 +3,10 @@
 
 # Prints a Go compiler that is new enough; fetches the pinned one if the machine has none.
 need_go() {
-    local home digest name=v0.0.1-go$go_version.linux-
-    have go && at_least "$go_min" "$(go env GOVERSION | cut -c3-)" && command -v go && return 0
+    local home digest found name=v0.0.1-go$go_version.linux-
+    # A status above 128 means a signal, such as Ctrl-C. That is no reason for a download.
+    found=$(go env GOVERSION 2>/dev/null) || [ $? -le 128 ] || return 1
+    at_least "$go_min" "${found#go}" && command -v go && return 0
     home=$(cache_dir)/go-$go_version name+=$(machine) digest=go_sha256_$(machine)
     [ -x "$home/bin/go" ] || {
         say "getting Go $go_version (Go module proxy, about 70 MB)"

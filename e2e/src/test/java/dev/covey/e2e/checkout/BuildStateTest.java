@@ -143,6 +143,37 @@ final class BuildStateTest {
         assertThat(BashRunner.withTools(root, Map.of(), EXTRAS).err()).isEmpty();
     }
 
+    @Test
+    void theNextStartReportsOnceThatTheSiteFailedInTheBackground() throws IOException {
+        BashRunner.program(root.resolve("tools/site"), "timeout 60 cat ${0%/*}/started; exit 1");
+
+        BashRunner.Result result = BashRunner.withTools(root, Map.of(), BUILD + """
+                available_megabytes() { echo 4000; }
+                mkfifo $root/tools/started
+                start_extras
+                echo >$root/tools/started
+                flock $app/extras.lock true
+                start_extras
+                start_extras
+                """);
+
+        assertThat(result.err()).containsOnlyOnce("The documentation failed to build");
+    }
+
+    @Test
+    void anEditDuringTheConsolesBuildTriggersAnotherBuild() throws IOException {
+        BashRunner.program(root.resolve("console/bin/npm"), """
+                [ "$1" = run ] || exit 0
+                echo built >>../build/builds
+                until [ page.tsx -nt ../build/builds ]; do touch page.tsx; done
+                mkdir -p dist && touch dist/index.html
+                """);
+
+        BashRunner.withTools(root, Map.of(), "find_node() { echo $root/console/bin; }; build_console; build_console");
+
+        assertThat(root.resolve("build/builds")).hasContent("built\nbuilt");
+    }
+
     private String ensureBuilt() {
         BashRunner.Result result = BashRunner.withTools(root, Map.of(), BUILD);
         assertThat(result.exit()).as(result.err()).isZero();
