@@ -18,6 +18,11 @@ coverage_agent() {
 
 report_coverage() {
     local folder inputs=() classes=$coverage_folder/classes
+    if [ ! -e "$coverage_folder/tests.exec" ]; then
+        say "There is no coverage report, because no Java test ran."
+        return 0
+    fi
+    say "writing the coverage report"
     for folder in [a-z]*/src/main/java; do inputs+=(--sourcefiles "$folder"); done
     # Only packages with sources count. The others are generated.
     while read -r folder; do

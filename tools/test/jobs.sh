@@ -8,16 +8,17 @@ job_niceness=0
 failure_lines=200
 repeatable=${BASH_SOURCE[0]%/*}/repeatable.txt
 
-# in_background COMMAND...: runs a function beside this shell. TERM stops it and all that it runs.
+# in_background COMMAND...: runs a function beside this shell. TERM or a closed terminal stops it
+# and all that it runs.
 in_background() {
     (
-        trap stop_jobs TERM
+        trap stop_jobs TERM HUP
         "$@"
     ) &
 }
 
 stop_jobs() {
-    trap '' INT TERM
+    trap '' INT TERM HUP
     # shellcheck disable=SC2046
     kill $(jobs -p) 2>/dev/null
     wait

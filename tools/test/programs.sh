@@ -20,6 +20,7 @@ cloud_init_packages=(jq
 # Asks once for all packages, because the later steps run in the background.
 install_test_packages() {
     local packages=("${test_packages[@]}" "${image_packages[@]}") browser=chromium-headless-shell
+    is_root || say "Tests that need root are skipped."
     have dpkg-query || { say "not Debian or Ubuntu: tests use what is installed" && return 0; }
     # Large, and only needed to see that instances run with it as they do with Podman.
     [[ ! $classes =~ \.(Docker|DockerEngine|FirewallServices)Test ]] || have dockerd ||
@@ -32,7 +33,7 @@ install_test_packages() {
     apt_install "${packages[@]}" $browser && return 0
     [ "${CI:-}" != true ] || ! is_root || die "CI needs all of these packages."
     export COVEY_INSTALL=no
-    say "Tests that need root or one of these packages are skipped."
+    say "Tests that need one of these packages are skipped."
 }
 
 # The tests' helpers carry little traffic, and compile faster without inlining. The standard library

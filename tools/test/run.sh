@@ -240,7 +240,8 @@ parse_test_arguments() {
             --changed) since=origin/main ;;
             --changed=?*) since=${word#*=} ;;
             -h | --help) usage && exit ;;
-            go/* | console/* | browser/* | static/*) chosen+=("${word%%/*}") ;;
+            go/*) if [ -d "$word" ]; then chosen+=(go); else die "$word is no Go module."; fi ;;
+            console/* | browser/* | static/*) chosen+=("${word%%/*}") ;;
             -D?*) properties+=("$word") ;;
             -*) die "Unknown option $word. Run ./dev to see the options." ;;
             *) chosen+=("$word") ;;

@@ -235,6 +235,20 @@ final class TestJobsTest {
         assertThat(ProcessHandle.of(pid)).isEmpty();
     }
 
+    @Test
+    void aClosedTerminalStopsTheJobs() throws IOException {
+        run("""
+                mkfifo $root/started
+                in_background run_job a/b . sh -c 'echo $$ >started; exec sleep 600'
+                cat $root/started >$root/pid
+                kill -HUP $!
+                wait
+                """);
+
+        long pid = Long.parseLong(Files.readString(root.resolve("pid")).strip());
+        assertThat(ProcessHandle.of(pid)).isEmpty();
+    }
+
     private BashRunner.Result run(String script) {
         return BashRunner.withTools(root, Map.of("CI", ""), script);
     }
