@@ -4,9 +4,12 @@ import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.ShellWords;
 import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.net.HostPort;
+import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.runtime.time.Clock;
@@ -79,7 +82,8 @@ final class DefaultVpnSetup {
     }
 
     private boolean createInbound(NodeFile node, @Nullable String masquerade, @Nullable Integer port, String route) {
-        Api.CreateInboundRequest body = request(node, route).port(port == null ? realityPort(node) : port);
+        int usual = realityPort(node.listen(), node.ports());
+        Api.CreateInboundRequest body = request(node, route).port(port == null ? usual : port);
         if (masquerade != null) {
             return createWithChosenSite(body.masquerade(masquerade));
         }
@@ -99,7 +103,7 @@ final class DefaultVpnSetup {
 
     /** The inbound is a fallback, because a route would otherwise share its users between it and Reality. */
     private void createWithoutSite(NodeFile node, int port, String route) {
-        int usual = realityPort(node);
+        int usual = realityPort(node.listen(), node.ports());
         int later = usual == port ? NodePorts.tunnels(node.ports()) + 1 : usual;
         client.post(
                 API + "/inbounds",
@@ -161,11 +165,32 @@ final class DefaultVpnSetup {
         }
     }
 
+    /**
+     * Checks the inbound's port before anything is created. Without a chosen site the inbound may use Shadowsocks,
+     * which also listens on UDP.
+     *
+     * @throws ProblemException if this process cannot open the port
+     */
+    static void checkPortIsFree(NodePlan plan, @Nullable String masquerade, @Nullable Integer chosen) {
+        int usual = masquerade == null ? plan.ports().inbound() : realityPort(plan.listen(), plan.ports());
+        int port = chosen == null ? usual : chosen;
+        if (!PreflightChecks.free(plan.listen(), port)) {
+            throw portInUse(port, "it is in use, or it needs root");
+        }
+        if (masquerade == null && !PreflightChecks.freeForUdp(plan.listen(), port)) {
+            throw portInUse(port, "it is in use for UDP");
+        }
+    }
+
+    private static ProblemException portInUse(int port, String cause) {
+        return new ProblemException(new Problem.Conflict(
+                "port_in_use",
+                "Cannot open port %d for the inbound: %s. Choose another with --inbound-port.".formatted(port, cause)));
+    }
+
     /** Returns 443 if it is free and the port base is the default, otherwise the base's inbound port. */
-    private static int realityPort(NodeFile node) {
-        boolean usual = node.ports().equals(NodePorts.at(NodePorts.DEFAULT_BASE));
-        return usual && PreflightChecks.free(node.listen(), HTTPS)
-                ? HTTPS
-                : node.ports().inbound();
+    private static int realityPort(String listen, NodePorts ports) {
+        boolean usual = ports.equals(NodePorts.at(NodePorts.DEFAULT_BASE));
+        return usual && PreflightChecks.free(listen, HTTPS) ? HTTPS : ports.inbound();
     }
 }

@@ -11,7 +11,6 @@ import dev.covey.model.ProblemException;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.node.program.XrayLocator;
 import dev.covey.pki.secretfile.SecretFile;
 import java.nio.file.Files;
@@ -86,12 +85,7 @@ final class UpCommand implements Runnable {
     private void bootstrap(DataDirectory directory, OutputPrinter output) {
         DefaultVpnSetup.check(masquerade, inboundPort);
         NodePlan plan = options.planEvenOffline();
-        if (inboundPort != null && !PreflightChecks.free(plan.listen(), inboundPort)) {
-            throw new ProblemException(new Problem.Conflict(
-                    "port_in_use",
-                    "Cannot open port %d for the inbound: it is in use, or it needs root. Choose another --inbound-port."
-                            .formatted(inboundPort)));
-        }
+        DefaultVpnSetup.checkPortIsFree(plan, masquerade, inboundPort);
         String cluster = name == null ? "covey" : name;
         output.note("Creating cluster '%s' in %s.".formatted(cluster, directory.root()));
         plan.warnings().forEach(output::note);

@@ -4,8 +4,10 @@ import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.runtime.blob.DiskReserve;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -50,6 +52,15 @@ public final class PreflightChecks {
     /** Returns true if this process can bind the port. */
     public static boolean free(String listen, int port) {
         return fault(listen, port).isEmpty();
+    }
+
+    /** Returns true if this process can bind the UDP port. */
+    public static boolean freeForUdp(String listen, int port) {
+        try (var _ = new DatagramSocket(new InetSocketAddress(listen, port))) {
+            return true;
+        } catch (SocketException e) {
+            return false;
+        }
     }
 
     private static Optional<String> fault(String listen, int port) {

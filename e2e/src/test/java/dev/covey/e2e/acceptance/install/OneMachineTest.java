@@ -50,7 +50,15 @@ final class OneMachineTest {
                 4,
                 "Cannot open port 8443 (console and API): it is in use");
         refused("", "--port-base 9000 --inbound-port 8443", 4, "Cannot open port 8443 for the inbound");
+        refused("", "--port-base 8437", 4, "Cannot open port 8443 for the inbound");
         host.run("pkill openssl");
+        refused(
+                "socat -u UDP-RECV:9006 /dev/null >/dev/null 2>&1 </dev/null & until ss -Hlun"
+                        + " | grep -q :9006; do sleep 0.05; done;",
+                "--port-base 9000",
+                4,
+                "Cannot open port 9006 for the inbound: it is in use for UDP");
+        host.run("pkill socat");
         refused(
                 "mount -t tmpfs -o size=40m small /mnt;",
                 "--data-dir /mnt/covey",
