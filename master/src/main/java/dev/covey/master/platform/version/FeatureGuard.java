@@ -22,49 +22,51 @@ public final class FeatureGuard {
 
     private FeatureGuard() {}
 
-    /** Throws a conflict that names the first field, constant or kind which is too new. */
+    /**
+     * Throws a conflict that names the first field, constant or kind which is too new. If the level's row is unreadable,
+     * the changes that need no level still pass. The repair of that row is one of them.
+     */
     public static void check(StoreView view, List<RowMutation> changes) {
-        FeatureLevel level = FeatureLevel.of(view);
-        if (level.number() >= FeatureLevel.latest().number()) {
+        if (FeatureLevel.isKnownToReach(view, FeatureLevel.latest().number())) {
             return;
         }
         for (RowMutation change : changes) {
             if (change instanceof RowMutation.Put put) {
-                put.content().ifPresent(content -> check(level, "this change", content));
+                put.content().ifPresent(content -> check(view, "this change", content));
                 KindCatalog.keyOfSpecRow(put.key())
                         .map(key -> RowCodec.read(key.kind(), put.value(), 0, _ -> {}))
-                        .ifPresent(resource -> check(level, "this " + resource.kind(), resource.spec()));
+                        .ifPresent(resource -> check(view, "this " + resource.kind(), resource.spec()));
             }
         }
     }
 
-    private static void check(FeatureLevel level, String name, Object value) {
+    private static void check(StoreView view, String name, Object value) {
         switch (value) {
-            case Optional<?> optional -> optional.ifPresent(each -> check(level, name, each));
-            case Collection<?> items -> items.forEach(each -> check(level, name, each));
-            case Map<?, ?> map -> check(level, name, List.of(map.keySet(), map.values()));
+            case Optional<?> optional -> optional.ifPresent(each -> check(view, name, each));
+            case Collection<?> items -> items.forEach(each -> check(view, name, each));
+            case Map<?, ?> map -> check(view, name, List.of(map.keySet(), map.values()));
             case Enum<?> constant ->
-                require(level, declaration(constant), "'%s' for %s".formatted(EnumNames.of(constant), name));
-            case Record record -> checkFields(level, name, record);
+                require(view, declaration(constant), "'%s' for %s".formatted(EnumNames.of(constant), name));
+            case Record record -> checkFields(view, name, record);
             default -> {}
         }
     }
 
-    private static void checkFields(FeatureLevel level, String name, Record record) {
-        require(level, record.getClass(), name);
+    private static void checkFields(StoreView view, String name, Record record) {
+        require(view, record.getClass(), name);
         for (RecordComponent field : record.getClass().getRecordComponents()) {
             Object value = valueOf(field, record);
             if (field.isAnnotationPresent(SinceLevel.class) && !FieldDefaults.isDefault(field, value)) {
-                require(level, field, field.getName());
+                require(view, field, field.getName());
             }
-            check(level, field.getName(), value);
+            check(view, field.getName(), value);
         }
     }
 
-    private static void require(FeatureLevel level, AnnotatedElement element, String what) {
+    private static void require(StoreView view, AnnotatedElement element, String what) {
         SinceLevel since = element.getAnnotation(SinceLevel.class);
         if (since != null) {
-            level.require(since.value(), "Using " + what);
+            FeatureLevel.of(view).require(since.value(), "Using " + what);
         }
     }
 

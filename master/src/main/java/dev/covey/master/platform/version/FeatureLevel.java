@@ -1,5 +1,6 @@
 package dev.covey.master.platform.version;
 
+import dev.covey.runtime.store.UnreadableRowException;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.StoredAt;
@@ -35,6 +36,15 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
     /** Returns the cluster's level. */
     public static FeatureLevel of(StoreView view) {
         return view.get(ROW).map(row -> row.decode(FeatureLevel.class)).orElse(INITIAL);
+    }
+
+    /** Returns whether the cluster has at least this level. It returns false while the row is unreadable. */
+    public static boolean isKnownToReach(StoreView view, int number) {
+        try {
+            return of(view).number() >= number;
+        } catch (UnreadableRowException e) {
+            return false;
+        }
     }
 
     /** Adds the changes that make this the cluster's level. */
