@@ -23,7 +23,7 @@ final class FileWritesTest {
             "fills a temporary file, which DurableFiles then moves or copies",
             """
                     BlobStore ImageDownloadJob SignedReleases FileDownload DirectoryBackend
-                    VolumeReplicator BackupArchive BackupJob S3BucketTarget
+                    ReplicaReceiver BackupArchive BackupJob S3BucketTarget
                     """,
             "scratch files, which nothing reads after a restart",
             """

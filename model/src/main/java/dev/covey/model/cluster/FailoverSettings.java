@@ -15,6 +15,9 @@ public record FailoverSettings(long singletonLeaseMillis, long restartTimeoutMil
     /** The longest restart timeout, and therefore the longest lease that a master ever grants. */
     public static final Duration MAX_RESTART_TIMEOUT = Duration.ofHours(1);
 
+    /** How long a replica's worker must have run before a failover from a worker that is late may lose writes. */
+    public static final Duration COLD_START_WAIT = Duration.ofMinutes(10);
+
     /** The lease outlasts an election and a new session between continents, with time for a second attempt at each. */
     public static final FailoverSettings DEFAULT = new FailoverSettings(20_000, 300_000, ShutdownPolicy.MIGRATE);
 

@@ -303,6 +303,9 @@ public final class AgentComponent implements AutoCloseable {
 
     /** Announces that this node is about to stop, with or without its machine. Blocks. */
     public void depart(boolean withMachine) {
+        if (withMachine) {
+            products.started().forEach(AgentProduct::beginShutdown);
+        }
         var departure = new PlannedDeparture(report, () -> connector.status().live(), () -> leases().isNeeded());
         PlannedDeparture planned = withMachine
                 ? departure.ofMachine(() -> products.started().forEach(AgentProduct::shutDown))

@@ -43,6 +43,11 @@ interface AgentProduct extends AutoCloseable {
     /** Has its reconcilers take a step soon. */
     default void wake() {}
 
+    /**
+     * Is told that the machine has begun to shut down, which may be minutes before {@link #shutDown}. Must not block.
+     */
+    default void beginShutdown() {}
+
     /** Shuts its workloads down because the machine does. Blocks. */
     default void shutDown() {}
 

@@ -38,7 +38,10 @@ import dev.covey.agent.guests.qemu.MachineOperations;
 import dev.covey.agent.guests.transfer.TransferClient;
 import dev.covey.agent.guests.transfer.TransferServer;
 import dev.covey.agent.guests.volumes.PoolMonitor;
+import dev.covey.agent.guests.volumes.RecentStart;
+import dev.covey.agent.guests.volumes.ReplicaReceiver;
 import dev.covey.agent.guests.volumes.RootDiskExporter;
+import dev.covey.agent.guests.volumes.ShutdownNotices;
 import dev.covey.agent.guests.volumes.VolumeReconciler;
 import dev.covey.agent.guests.volumes.VolumeReplicator;
 import dev.covey.agent.guests.volumes.VolumeTasks;
@@ -76,7 +79,6 @@ import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.NetworkAttachmentItem;
 import dev.covey.wire.v1.NodeRequest;
-import dev.covey.wire.v1.TransferRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -99,7 +101,7 @@ import javax.net.ssl.SSLContext;
 public final class GuestComponent implements AgentProduct {
 
     /** How long the volumes' last replication may delay a shutdown. */
-    public static final Duration LAST_REPLICATION = Duration.ofMinutes(2);
+    private static final Duration LAST_REPLICATION = Duration.ofMinutes(2);
 
     private static final Duration LAST_REPORT = Duration.ofSeconds(3);
 
@@ -116,6 +118,7 @@ public final class GuestComponent implements AgentProduct {
     private final InstanceLoadSampler sampler;
     private final TransferClient transfers;
     private final VolumeReplicator replicator;
+    private final ShutdownNotices notices;
     private final SingletonLeases leases;
     private final WireGuardDriver tunnels;
     private final NameServers nameServers;
@@ -139,7 +142,9 @@ public final class GuestComponent implements AgentProduct {
         marks = new InstanceMarks(memory("instance-marks"));
         sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
         transfers = new TransferClient(node -> tls(ExpectedPeer.node(node)), context.clock());
-        replicator = new VolumeReplicator(desired, engines.volumes(), transfers, time::millis, context.tasks());
+        replicator =
+                new VolumeReplicator(desired, engines.volumes(), transfers::open, context.clock(), context.tasks());
+        notices = new ShutdownNotices(desired, transfers::open, context.clock(), context.tasks());
         tasks = createTasks();
         leases.onChange(core.loops().session(), this::wake);
         Predicate<String> ownDevices = BridgeNames.ofNetworks(context.node().nodeId());
@@ -266,6 +271,8 @@ public final class GuestComponent implements AgentProduct {
                 desired,
                 engines.volumes(),
                 replicator,
+                context.clusterTime()::millis,
+                new RecentStart(context.clock().millis(), context.clock().nanos()),
                 context.images().fetcher(NodeImageStore.User.VOLUMES),
                 report,
                 new AssignmentHistory(memory("volumes")),
@@ -299,7 +306,12 @@ public final class GuestComponent implements AgentProduct {
         }
     }
 
-    /** Shuts the instances down because this machine does, and sends their last writes to the replicas. Blocks. */
+    @Override
+    public void beginShutdown() {
+        notices.announce();
+    }
+
+    /** Shuts the instances down, sends their last writes to the replicas, and waits for those of others. Blocks. */
     @Override
     public void shutDown() {
         new HostShutdown(
@@ -316,7 +328,8 @@ public final class GuestComponent implements AgentProduct {
         while (mastersSeeRunningInstances() && context.clock().since(start).compareTo(LAST_REPORT) < 0) {
             TaskRunner.pause(Duration.ofMillis(20));
         }
-        replicator.sendAll(LAST_REPLICATION.minus(LAST_REPORT));
+        replicator.sendAll(LAST_REPLICATION);
+        notices.finish();
     }
 
     private boolean mastersSeeRunningInstances() {
@@ -357,6 +370,7 @@ public final class GuestComponent implements AgentProduct {
     private TransferServer transferServer(RangeCheck ranges) {
         MigrationReceiver migrations = new MigrationReceiver(
                 desired, this::migrationEngine, marks, engines.volumes(), ranges, context.clock(), this::wake);
+        var replicas = new ReplicaReceiver(desired, engines.volumes(), context.clusterTime()::millis);
         return new TransferServer(
                 new InetSocketAddress(
                         context.node().listen(),
@@ -366,11 +380,13 @@ public final class GuestComponent implements AgentProduct {
                         .items()
                         .isEmpty(),
                 (node, request, channel) -> {
-                    if (request.getPurpose() == TransferRequest.Purpose.REPLICA) {
-                        replicator.receive(node, request, channel);
-                        wake();
-                    } else {
-                        migrations.serve(node, request, channel);
+                    switch (request.getPurpose()) {
+                        case REPLICA -> {
+                            replicas.receive(node, request, channel);
+                            wake();
+                        }
+                        case SHUTDOWN_NOTICE -> notices.receive(node, channel);
+                        default -> migrations.serve(node, request, channel);
                     }
                 },
                 report,

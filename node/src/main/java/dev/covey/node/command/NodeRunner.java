@@ -91,7 +91,7 @@ final class NodeRunner {
             node.serve(whenReady, exit.requested());
             if (exit.requested().getCount() == 0 && directory.retirementReason().isEmpty()) {
                 boolean withMachine = HostShutdown.isInProgress();
-                exit.extend(withMachine ? RunningNode.departureTimeout() : MAX_END);
+                exit.extend(withMachine ? RunningNode.DEPARTURE_TIMEOUT : MAX_END);
                 node.depart(withMachine);
             }
         } catch (ProblemException e) {

@@ -1,8 +1,5 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.guests.instances.HostShutdown;
-import dev.covey.agent.platform.session.PlannedDeparture;
-import dev.covey.node.agent.GuestComponent;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import java.nio.file.Path;
@@ -12,10 +9,8 @@ import java.util.concurrent.CountDownLatch;
 /** A node that runs in this process. */
 public interface RunningNode extends AutoCloseable {
 
-    /** The longest that {@link #depart} takes. The node's systemd unit must allow more. */
-    static Duration departureTimeout() {
-        return PlannedDeparture.LONGEST_WAIT.plus(HostShutdown.TIMEOUT).plus(GuestComponent.LAST_REPLICATION);
-    }
+    /** The longest that {@link #depart} may take. After 30 minutes systemd forces a shutdown (poweroff.target). */
+    Duration DEPARTURE_TIMEOUT = Duration.ofMinutes(28);
 
     /** Starts the components that the node's roles require. */
     static RunningNode start(DataDirectory directory, NodeFile node, Path home) {
@@ -34,7 +29,7 @@ public interface RunningNode extends AutoCloseable {
     void stopCoreOnClose();
 
     /**
-     * Announces a planned absence to the masters before {@link #close}. Blocks for at most {@link #departureTimeout}.
+     * Announces a planned absence to the masters before {@link #close}. Blocks, and each of its steps has a bound.
      *
      * @param withMachine whether the machine reboots or powers off, so that its instances must move or shut down
      */

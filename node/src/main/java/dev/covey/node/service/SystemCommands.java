@@ -12,7 +12,7 @@ import java.util.List;
 /** Runs short system commands, such as {@code systemctl}. */
 final class SystemCommands {
 
-    /** Stopping the node's unit may take as long as its {@code TimeoutStopSec}. */
+    /** The node's unit stops well within this, unless its machine shuts down. */
     private static final TimeLimit LIMIT = TimeLimit.of(Duration.ofMinutes(15));
 
     private SystemCommands() {}

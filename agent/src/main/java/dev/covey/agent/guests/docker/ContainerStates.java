@@ -33,11 +33,14 @@ record ContainerStates(String node, OwnDisks disks) {
             // The engine pauses a container while it takes a snapshot.
             String state = each.path("State").asString("");
             boolean running = state.equals("running") || state.equals("paused");
+            Container container = running || disks.isUnavailable(instance)
+                    ? new Container(id, running, running ? 0 : -1)
+                    : exited(docker, id);
             all.put(
                     instance,
-                    running || disks.isUnavailable(instance)
-                            ? new Container(id, running, running ? 0 : -1)
-                            : exited(docker, id));
+                    container.declaring(ContainerRoots.anonymousVolumes(each).keySet().stream()
+                            .map(path -> "/" + path)
+                            .toList()));
         }
         return all;
     }

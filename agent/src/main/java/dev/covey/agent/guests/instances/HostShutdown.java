@@ -35,8 +35,8 @@ public record HostShutdown(
         TaskRunner tasks,
         Clock clock) {
 
-    /** For all instances together. The node's systemd unit must allow more. */
-    public static final Duration TIMEOUT = Duration.ofMinutes(5);
+    /** For the instances of one boot order. Those that hang must not take the time of the database that follows. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(HostShutdown.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -56,7 +56,6 @@ public record HostShutdown(
 
     /** Shuts down those without a boot order, then the others in reverse order. Blocks. */
     public void run() {
-        long start = clock.nanos();
         NavigableMap<Integer, List<InstanceItem>> groups =
                 desired.withPrefix(InstanceReconciler.PREFIX).items().values().stream()
                         .map(Item::getInstance)
@@ -65,6 +64,7 @@ public record HostShutdown(
                                 TreeMap::new,
                                 Collectors.toList()));
         for (List<InstanceItem> group : groups.descendingMap().values()) {
+            long start = clock.nanos();
             CountDownLatch stopping = new CountDownLatch(group.size());
             for (InstanceItem one : group) {
                 tasks.executeHeavy(() -> {

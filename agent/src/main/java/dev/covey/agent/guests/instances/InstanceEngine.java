@@ -31,8 +31,20 @@ public interface InstanceEngine {
      * @param id by which the kernel's control groups know it
      * @param exitCode of its last run, if it does not run; negative if there is none
      * @param reason why its last run ended, as far as the engine knows
+     * @param declaredPaths the {@code VOLUME}s of its image that are on its own disk
      */
-    record Container(String id, boolean running, int exitCode, InstanceExit.ExitReason reason) {
+    record Container(
+            String id, boolean running, int exitCode, InstanceExit.ExitReason reason, List<String> declaredPaths) {
+        /** One whose image declares no {@code VOLUME}. */
+        public Container(String id, boolean running, int exitCode, InstanceExit.ExitReason reason) {
+            this(id, running, exitCode, reason, List.of());
+        }
+
+        /** Returns a copy with other {@link #declaredPaths}. */
+        public Container declaring(List<String> paths) {
+            return new Container(id, running, exitCode, reason, paths);
+        }
+
         /** One of which the engine knows only the exit code. */
         public Container(String id, boolean running, int exitCode) {
             this(id, running, exitCode, InstanceExit.ExitReason.EXITED);

@@ -45,6 +45,7 @@ public final class InstanceReconciler implements StepLoop.Step {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofSeconds(30);
+    private static final int MAX_DECLARED_PATHS = 4;
 
     /** An image that was still in use, as by an instance that waits for its restart, is tried again this often. */
     private static final Duration PRUNE_INTERVAL = Duration.ofMinutes(1);
@@ -58,6 +59,9 @@ public final class InstanceReconciler implements StepLoop.Step {
     private final GracefulRemoval shutdowns;
     private final String source;
     private final Map<String, InstanceLifecycle> lifecycles = new HashMap<>();
+
+    /** By the key of the assignment. They are reported also while the engine fails or rebuilds the container. */
+    private final Map<String, List<String>> declaredPaths = new HashMap<>();
 
     /** The images kept by the last pruning; empty before this agent's first one. */
     private Optional<Set<String>> kept = Optional.empty();
@@ -146,6 +150,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             DowngradeGuard downgrades = new DowngradeGuard(engine, wanted);
             assigned.putAll(wanted);
             Map<String, InstanceEngine.Container> containers = engine.containers();
+            containers.forEach((id, container) -> declaredPaths.put(PREFIX + id, container.declaredPaths()));
             unwatch(assigned, containers.keySet());
             dependencies.sampler().watch(engine.workload(), wanted, containers);
             List<InstanceItem> neighbours = instances(section, PREFIX).toList();
@@ -179,6 +184,12 @@ public final class InstanceReconciler implements StepLoop.Step {
                     .forEach(one ->
                             statuses.put(PREFIX + one.getId(), failure.of(one).build()));
         }
+        declaredPaths.keySet().retainAll(statuses.keySet());
+        statuses.replaceAll((key, status) -> status.toBuilder()
+                .addAllDeclaredPaths(declaredPaths.getOrDefault(key, List.of()).stream()
+                        .limit(MAX_DECLARED_PATHS)
+                        .toList())
+                .build());
         report.items(source, statuses);
         return lifecycles.values().stream().anyMatch(InstanceLifecycle::isBusy) ? BUSY_POLL_INTERVAL : POLL_INTERVAL;
     }

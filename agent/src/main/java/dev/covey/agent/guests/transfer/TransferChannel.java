@@ -24,6 +24,7 @@ public final class TransferChannel implements AutoCloseable {
     private final Socket transport;
     private final DataInputStream in;
     private final DataOutputStream out;
+    private TransferReply lastReply = TransferReply.getDefaultInstance();
 
     /**
      * Wraps a connection.
@@ -78,10 +79,15 @@ public final class TransferChannel implements AutoCloseable {
 
     /** Reads an answer, and throws the failure that it reports. */
     public void awaitSuccess() throws IOException {
-        String failure = TransferReply.parseFrom(receive()).getFailure();
-        if (!failure.isEmpty()) {
-            throw new IOException(failure);
+        lastReply = TransferReply.parseFrom(receive());
+        if (!lastReply.getFailure().isEmpty()) {
+            throw new IOException(lastReply.getFailure());
         }
+    }
+
+    /** Returns the answer that {@link #awaitSuccess} has read last. For the thread that reads. */
+    public TransferReply lastReply() {
+        return lastReply;
     }
 
     /** Copies bytes between this connection and a local socket until either ends, then closes both. */

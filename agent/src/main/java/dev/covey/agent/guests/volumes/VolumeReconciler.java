@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -53,6 +54,8 @@ public final class VolumeReconciler implements StepLoop.Step {
     private final DesiredState desired;
     private final VolumeStore store;
     private final VolumeReplicator replicator;
+    private final LongSupplier clusterMillis;
+    private final RecentStart start;
     private final ImageFetcher images;
     private final StatusReporter report;
     private final AssignmentHistory history;
@@ -70,6 +73,8 @@ public final class VolumeReconciler implements StepLoop.Step {
             DesiredState desired,
             VolumeStore store,
             VolumeReplicator replicator,
+            LongSupplier clusterMillis,
+            RecentStart start,
             ImageFetcher images,
             StatusReporter report,
             AssignmentHistory history,
@@ -78,6 +83,8 @@ public final class VolumeReconciler implements StepLoop.Step {
         this.desired = desired;
         this.store = store;
         this.replicator = replicator;
+        this.clusterMillis = clusterMillis;
+        this.start = start;
         this.images = images;
         this.report = report;
         this.history = history;
@@ -127,7 +134,7 @@ public final class VolumeReconciler implements StepLoop.Step {
                 PREFIX,
                 section.items().values().stream()
                         .filter(Item::hasVolume)
-                        .collect(Collectors.toMap(Item::getKey, this::status)));
+                        .collect(Collectors.toMap(Item::getKey, item -> status(item, now))));
         return history.known().isEmpty() ? IDLE : POLL_INTERVAL;
     }
 
@@ -173,7 +180,7 @@ public final class VolumeReconciler implements StepLoop.Step {
     private void dateIfOpen(VolumeItem volume) {
         try {
             if (store.isOpen(volume)) {
-                store.records(volume.getCopy()).dated(replicator.clusterMillis());
+                store.records(volume.getCopy()).dated(clusterMillis.getAsLong());
             }
         } catch (IOException | ProblemException e) {
             LOG.debug("cannot date volume {}: {}", volume.getName(), e.toString());
@@ -248,7 +255,7 @@ public final class VolumeReconciler implements StepLoop.Step {
                 .orElse(copy);
     }
 
-    private ItemStatus status(Item item) {
+    private ItemStatus status(Item item, long now) {
         VolumeItem volume = item.getVolume();
         ItemStatus.Builder status = ItemStatus.newBuilder()
                 .setKey(item.getKey())
@@ -267,7 +274,8 @@ public final class VolumeReconciler implements StepLoop.Step {
                     .build();
         }
         if (!volume.getPrimaryNode().isEmpty()) {
-            status.setReplicatedMillis(store.records(volume.getCopy()).dataMillis());
+            status.setReplicatedMillis(store.records(volume.getCopy()).dataMillis())
+                    .setRecentStart(start.at(now));
         }
         return status.setState(ItemStatus.State.ACTIVE)
                 .setWhy(replicator.failure(volume))

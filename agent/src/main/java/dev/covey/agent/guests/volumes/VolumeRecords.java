@@ -107,9 +107,18 @@ record VolumeRecords(Path directory) {
         return directory.resolve("journal.new");
     }
 
-    /** Commits to the collected update, which {@link #finishPending} carries out. */
+    void syncIncomingJournal() throws IOException {
+        if (Files.exists(incomingJournal())) {
+            DurableFiles.sync(incomingJournal());
+            DurableFiles.syncParent(incomingJournal());
+        }
+    }
+
+    /** Commits to the collected update, if there is one. {@link #finishPending} carries it out. */
     void commitJournal() throws IOException {
-        DurableFiles.move(incomingJournal(), directory.resolve("journal"));
+        if (Files.exists(incomingJournal())) {
+            DurableFiles.move(incomingJournal(), directory.resolve("journal"));
+        }
     }
 
     /** Deletes a partial snapshot, and carries out a committed rollback or update. Can be repeated. */

@@ -6,31 +6,30 @@ import dev.covey.agent.guests.transfer.TransferClient;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.runtime.task.TaskRunner;
-import dev.covey.wire.v1.Item;
-import dev.covey.wire.v1.ReplicationItem;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.TransferEndpoint;
 import dev.covey.wire.v1.TransferRequest;
 import dev.covey.wire.v1.VolumeItem;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots of volumes to their replicas on schedule, and receives snapshots from other workers. It needs no
- * master. Thread-safe.
+ * Sends snapshots of volumes to their {@link ReplicaReceiver}s on schedule, one {@link ReplicationGroup} at a time. It
+ * needs no master. Thread-safe.
  */
 public final class VolumeReplicator {
+    /** How long a transfer may carry no data. */
+    static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeReplicator.class);
 
@@ -38,70 +37,69 @@ public final class VolumeReplicator {
     private static final Duration FIRST_DELAY = Duration.ofSeconds(5);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
-    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final DesiredState desired;
     private final VolumeStore store;
-    private final TransferClient client;
-    private final LongSupplier clusterMillis;
+    private final Connector connector;
+    private final Clock clock;
     private final TaskRunner tasks;
     private final Map<Schedule, Long> due = new ConcurrentHashMap<>();
     private final Map<Schedule, Failure> failures = new ConcurrentHashMap<>();
-    private final Set<String> sending = ConcurrentHashMap.newKeySet();
-    private final Map<String, TransferChannel> receiving = new ConcurrentHashMap<>();
+
+    /** The ids of the volumes that are being sent. */
+    private final Set<String> sending = new HashSet<>();
+
+    /** Opens connections to other workers, as {@link TransferClient#open} does. */
+    @FunctionalInterface
+    public interface Connector {
+        /** Returns once the target has accepted the request. */
+        TransferChannel open(TransferEndpoint target, TransferRequest.Builder request) throws IOException;
+    }
 
     /** Why the last replication failed, and whether the other worker had accepted it. */
     private record Failure(String why, boolean accepted) {}
 
-    private record Schedule(String copy, ReplicationItem replication) {
-        static Schedule of(VolumeItem volume) {
-            return new Schedule(volume.getCopy(), volume.getReplication());
+    /** A group that changes in any of these is due at once. */
+    private record Schedule(List<String> copies, TransferEndpoint target, Duration interval) {
+        static Schedule of(ReplicationGroup group) {
+            return new Schedule(group.copies(), group.target(), group.interval());
         }
     }
 
-    /** Creates a replicator that dates replicas by {@code clusterMillis}. */
+    /** Creates a replicator, which sends nothing by itself. */
     public VolumeReplicator(
-            DesiredState desired,
-            VolumeStore store,
-            TransferClient client,
-            LongSupplier clusterMillis,
-            TaskRunner tasks) {
+            DesiredState desired, VolumeStore store, Connector connector, Clock clock, TaskRunner tasks) {
         this.desired = desired;
         this.store = store;
-        this.client = client;
-        this.clusterMillis = clusterMillis;
+        this.connector = connector;
+        this.clock = clock;
         this.tasks = tasks;
     }
 
     /** Starts the replications that are due. */
     void sendDue(long now) {
-        List<VolumeItem> replicated = replicated();
-        Set<Schedule> schedules = replicated.stream().map(Schedule::of).collect(Collectors.toSet());
+        List<ReplicationGroup> groups = readyGroups();
+        Set<Schedule> schedules = groups.stream().map(Schedule::of).collect(Collectors.toSet());
         due.keySet().retainAll(schedules);
         failures.keySet().retainAll(schedules);
-        for (VolumeItem volume : replicated) {
-            if (now - due.computeIfAbsent(Schedule.of(volume), _ -> now + FIRST_DELAY.toNanos()) >= 0
-                    && sending.add(volume.getId())) {
+        for (ReplicationGroup group : groups) {
+            if (now - due.computeIfAbsent(Schedule.of(group), _ -> now + FIRST_DELAY.toNanos()) >= 0
+                    && tryClaim(group)) {
                 tasks.executeHeavy(() -> {
                     try {
-                        sendClaimed(volume);
+                        sendClaimed(group);
                     } catch (IOException e) {
-                        LOG.warn("cannot replicate volume {}: {}", volume.getName(), e.toString());
+                        LOG.warn("cannot replicate the volumes {}: {}", group.names(), e.toString());
                     }
                 });
             }
         }
     }
 
-    /** Returns the cluster time in milliseconds, by which copies are dated. */
-    long clusterMillis() {
-        return clusterMillis.getAsLong();
-    }
-
-    private List<VolumeItem> replicated() {
-        return desired.withPrefix(VolumeReconciler.PREFIX).items().values().stream()
-                .map(Item::getVolume)
-                .filter(volume -> volume.hasReplication() && store.isReady(volume))
+    private List<ReplicationGroup> readyGroups() {
+        return ReplicationGroup.all(desired).stream()
+                .filter(group -> group.volumes().stream().allMatch(store::isReady))
                 .toList();
     }
 
@@ -110,144 +108,102 @@ public final class VolumeReplicator {
      * its instances down, so that a failover loses nothing if the worker never returns.
      */
     public void sendAll(Duration timeout) {
-        long start = client.clock().nanos();
-        Set<VolumeItem> left = ConcurrentHashMap.newKeySet();
-        for (VolumeItem volume : replicated()) {
-            left.add(volume);
+        long start = clock.nanos();
+        Set<ReplicationGroup> left = ConcurrentHashMap.newKeySet();
+        for (ReplicationGroup group : readyGroups()) {
+            left.add(group);
             tasks.executeHeavy(() -> {
                 try {
-                    send(volume);
+                    send(group);
                 } catch (IOException e) {
-                    LOG.warn("cannot replicate volume {}: {}", volume.getName(), e.toString());
+                    LOG.warn("cannot replicate the volumes {}: {}", group.names(), e.toString());
                 } finally {
-                    left.remove(volume);
+                    left.remove(group);
                 }
             });
         }
-        while (!left.isEmpty() && client.clock().since(start).compareTo(timeout) < 0) {
-            TaskRunner.pause(Duration.ofMillis(100));
+        while (!left.isEmpty() && clock.since(start).compareTo(timeout) < 0) {
+            TaskRunner.pause(POLL_INTERVAL);
         }
     }
 
-    /** Returns why a volume's last replication failed; empty if it did not. */
+    /** Returns why the last replication of a volume's group failed; empty if it did not. */
     String failure(VolumeItem volume) {
-        return Optional.ofNullable(failures.get(Schedule.of(volume)))
-                .map(Failure::why)
+        return failures.entrySet().stream()
+                .filter(each -> each.getKey().copies().contains(volume.getCopy()))
+                .map(each -> each.getValue().why())
+                .findFirst()
                 .orElse("");
     }
 
-    /** Updates a volume's replica now, after a replication that is in progress. Blocks. */
+    /** Updates the replicas of a volume's group now, after a replication that is in progress. Blocks. */
     void send(VolumeItem volume) throws IOException {
-        while (!sending.add(volume.getId())) {
-            TaskRunner.pause(Duration.ofMillis(100));
+        send(ReplicationGroup.all(desired).stream()
+                .filter(group -> group.ids().contains(volume.getId()))
+                .findFirst()
+                .orElseThrow(() -> new IOException("The volume is not replicated.")));
+    }
+
+    private void send(ReplicationGroup group) throws IOException {
+        while (!tryClaim(group)) {
+            TaskRunner.pause(POLL_INTERVAL);
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("This worker is shutting down.");
             }
         }
-        sendClaimed(volume);
+        sendClaimed(group);
     }
 
-    private void sendClaimed(VolumeItem volume) throws IOException {
-        Schedule schedule = Schedule.of(volume);
-        long start = client.clock().nanos();
-        due.put(
-                schedule,
-                start
-                        + Duration.ofSeconds(volume.getReplication().getIntervalSeconds())
-                                .toNanos());
+    private synchronized boolean tryClaim(ReplicationGroup group) {
+        return Collections.disjoint(sending, group.ids()) && sending.addAll(group.ids());
+    }
+
+    private synchronized void release(ReplicationGroup group) {
+        group.ids().forEach(sending::remove);
+    }
+
+    private void sendClaimed(ReplicationGroup group) throws IOException {
+        Schedule schedule = Schedule.of(group);
+        due.put(schedule, clock.nanos() + group.interval().toNanos());
         boolean accepted = false;
-        // Connecting first spares the guest a snapshot while the other worker is offline.
-        try (TransferChannel channel = client.open(
-                        volume.getReplication().getTarget(),
-                        TransferRequest.newBuilder()
-                                .setPurpose(TransferRequest.Purpose.REPLICA)
-                                .setSubject(volume.getId())
-                                .setFirmwareVariables(ByteString.copyFrom(store.firmwareVariables(volume))));
-                VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(List.of(volume))) {
-            accepted = true;
-            // A first copy can take hours, and must not show a connection error meanwhile.
-            failures.computeIfPresent(schedule, (_, last) -> last.accepted() ? last : null);
-            channel.readTimeout(STALL_TIMEOUT);
-            BlockSync.send(snapshot.path(volume), volume.getSize(), channel, (_, _) -> {});
+        try {
+            List<VolumeItem> left = group.volumes();
+            while (!left.isEmpty()) {
+                // Connecting first spares the guest a snapshot while the other worker is offline.
+                try (TransferChannel channel = connector.open(group.target(), request(left))) {
+                    accepted = true;
+                    // A first copy can take hours, and must not show a connection error meanwhile.
+                    failures.computeIfPresent(schedule, (_, last) -> last.accepted() ? last : null);
+                    int taken = channel.lastReply().getTakesFurtherVolumes() ? left.size() : 1;
+                    sendSnapshot(left.subList(0, taken), channel);
+                    left = left.subList(taken, left.size());
+                }
+            }
             failures.remove(schedule);
         } catch (IOException e) {
             failures.put(schedule, new Failure("Replication failed. " + TaskException.reason(e), accepted));
-            due.put(schedule, client.clock().nanos() + RETRY_INTERVAL.toNanos());
+            due.put(schedule, clock.nanos() + RETRY_INTERVAL.toNanos());
             throw e;
         } finally {
-            sending.remove(volume.getId());
+            release(group);
         }
     }
 
-    /**
-     * Receives an update of a replica. It takes effect only when it is complete, so a sender that dies midway leaves
-     * the previous data intact.
-     */
-    public void receive(String node, TransferRequest request, TransferChannel channel) throws IOException {
-        VolumeItem replica = replicaFrom(node, request.getSubject());
-        long dataFrom = clusterMillis.getAsLong(); // the snapshot is taken after the answer
-        TransferChannel earlier = receiving.putIfAbsent(replica.getCopy(), channel);
-        if (earlier != null) {
-            earlier.close(); // its sender has given up, or would not ask again
-            throw new IOException("An earlier replication was still in progress.");
-        }
-        try {
-            channel.reply("");
-            long bytes = BlockSync.acceptSize(channel, replica.getSize(), replica.getSize());
+    private TransferRequest.Builder request(List<VolumeItem> volumes) throws IOException {
+        return TransferRequest.newBuilder()
+                .setPurpose(TransferRequest.Purpose.REPLICA)
+                .setSubject(volumes.getFirst().getId())
+                .addAllFurtherVolumes(
+                        volumes.stream().skip(1).map(VolumeItem::getId).toList())
+                .setFirmwareVariables(ByteString.copyFrom(store.firmwareVariables(volumes.getFirst())));
+    }
+
+    private void sendSnapshot(List<VolumeItem> volumes, TransferChannel channel) throws IOException {
+        try (VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(volumes)) {
             channel.readTimeout(STALL_TIMEOUT);
-            VolumeRecords records = store.records(replica.getCopy());
-            if (records.dataMillis() == 0) {
-                BlockSync.receive(store.path(replica), bytes, channel);
-            } else {
-                receiveUpdate(node, replica, channel);
+            for (VolumeItem volume : volumes) {
+                BlockSync.send(snapshot.path(volume), volume.getSize(), channel, (_, _) -> {});
             }
-            store.saveFirmwareVariables(replica, request.getFirmwareVariables().toByteArray());
-            records.dated(Math.max(1, dataFrom));
-            channel.reply("");
-        } finally {
-            receiving.remove(replica.getCopy());
         }
-    }
-
-    private void receiveUpdate(String node, VolumeItem replica, TransferChannel channel) throws IOException {
-        VolumeRecords records = store.records(replica.getCopy());
-        try {
-            try (FileChannel base = FileChannel.open(store.path(replica));
-                    DataOutputStream journal = new DataOutputStream(Files.newOutputStream(records.incomingJournal()))) {
-                BlockSync.receive(base, replica.getSize(), channel, (offset, block) -> {
-                    journal.writeLong(offset);
-                    journal.write(block);
-                    return BlockSync.hash(block);
-                });
-            }
-            try (VolumeStore.Locks _ = store.lock(List.of(replica))) {
-                // After a failover this copy is the volume, and its old worker has no say.
-                if (!replicaFrom(node, replica.getId()).getCopy().equals(replica.getCopy())) {
-                    throw new IOException("The replica has been replaced.");
-                }
-                records.commitJournal();
-                store.finishPending(replica);
-            }
-        } finally {
-            Files.deleteIfExists(records.incomingJournal());
-        }
-    }
-
-    private VolumeItem replicaFrom(String node, String volume) throws IOException {
-        VolumeItem replica = desired.get(VolumeReconciler.REPLICA_PREFIX + volume)
-                .map(Item::getVolume)
-                .filter(found -> found.getPrimaryNode().equals(node))
-                .orElseThrow(
-                        () -> new IOException("The other worker expects no replica of this volume" + " from here."));
-        if (store.records(replica.getCopy()).isPromoted()) {
-            throw new IOException(
-                    "The replica has newer data, from a failover that this restored cluster does not know. It is in %s."
-                            .formatted(store.path(replica)));
-        }
-        if (!store.isReady(replica)) {
-            throw new IOException(
-                    "The replica is not ready. " + store.failure(replica).orElse(""));
-        }
-        return replica;
     }
 }

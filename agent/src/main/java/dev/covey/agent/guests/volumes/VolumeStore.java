@@ -42,6 +42,7 @@ public final class VolumeStore {
     private final Path directory;
     private final HostPrograms programs;
     private final IdGenerator ids;
+    private final ReplicaUpdates updates;
     private final List<VolumeUser> users = new CopyOnWriteArrayList<>();
     private final Map<PoolItem, VolumeBackend> backends = new ConcurrentHashMap<>();
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
@@ -83,6 +84,7 @@ public final class VolumeStore {
         this.directory = directory.toAbsolutePath();
         this.programs = programs;
         this.ids = ids;
+        this.updates = new ReplicaUpdates(this.directory, this::records);
     }
 
     /** Returns whether the default pool of a store in this directory holds any volume. */
@@ -269,6 +271,7 @@ public final class VolumeStore {
         try (Locks _ = lock(List.of(volume))) {
             VolumeBackend backend = backend(volume);
             records(copy).rememberPool(volume.getPool());
+            updates.distribute();
             if (volume.getPool().getId().isEmpty()) {
                 backend.inspect(true);
             }
@@ -276,6 +279,7 @@ public final class VolumeStore {
                 backend.grow(copy, volume.getSize());
                 records(copy).finishPending(backend, copy);
                 if (!readyBytes.containsKey(copy)) {
+                    DurableFiles.delete(records(copy).incomingJournal());
                     deleteTemporarySnapshots(backend, copy);
                 }
                 readyBytes.put(copy, DiskFiles.size(backend.path(copy)));
@@ -405,6 +409,26 @@ public final class VolumeStore {
             }
             records(copy).beginRollback(id);
             finishPending(volume);
+        }
+    }
+
+    /**
+     * Applies the incoming journals of replicas, all or none. The caller holds their locks. If this fails, the replicas
+     * are unready until the reconciler has finished the work.
+     *
+     * @param dataMillis the cluster time of the new data
+     */
+    void applyUpdate(List<VolumeItem> replicas, long dataMillis) throws IOException {
+        List<String> copies = replicas.stream().map(VolumeItem::getCopy).toList();
+        try {
+            updates.commit(copies, dataMillis);
+            updates.distribute();
+            for (VolumeItem replica : replicas) {
+                finishPending(replica);
+            }
+        } catch (IOException | ProblemException e) {
+            copies.forEach(readyBytes::remove);
+            throw new IOException(TaskException.reason(e), e);
         }
     }
 

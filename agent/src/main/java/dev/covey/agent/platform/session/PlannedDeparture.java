@@ -25,8 +25,11 @@ public final class PlannedDeparture {
     /** For the masters to record an announcement, and to lengthen the leases that it puts at risk. */
     private static final Duration ANNOUNCEMENT = Duration.ofSeconds(15);
 
-    /** The longest that a departure waits for the masters in all. */
-    public static final Duration LONGEST_WAIT = EVACUATION.plus(ANNOUNCEMENT.multipliedBy(2));
+    /**
+     * How long a machine that shuts down waits for a master that it has lost. That covers a change of the active
+     * master. Its singletons need the rest of their leases to shut down, or the watchdog kills them.
+     */
+    private static final Duration RECONNECTION = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(PlannedDeparture.class);
 
@@ -35,7 +38,8 @@ public final class PlannedDeparture {
     private final BooleanSupplier runsSingletons;
     private final Deque<DeparturePhase> phases = new ArrayDeque<>();
     private OptionalLong phaseBegan = OptionalLong.empty();
-    private long lastConnected;
+    private OptionalLong lastConnected = OptionalLong.empty();
+    private Duration reconnectTimeout = ANNOUNCEMENT;
     private String logged = "";
 
     /** An action, and what to wait for afterwards. */
@@ -67,6 +71,7 @@ public final class PlannedDeparture {
      * @param shutDownInstances blocks until the instances have stopped and their volumes are replicated
      */
     public PlannedDeparture ofMachine(Runnable shutDownInstances) {
+        reconnectTimeout = RECONNECTION;
         announce(AbsenceKind.EVACUATION, EVACUATION);
         announce(AbsenceKind.SHUTDOWN, ANNOUNCEMENT);
         phases.add(new DeparturePhase(
@@ -90,8 +95,7 @@ public final class PlannedDeparture {
             DeparturePhase phase = phases.getFirst();
             if (phaseBegan.isEmpty()) {
                 phase.action().run();
-                lastConnected = now.getAsLong();
-                phaseBegan = OptionalLong.of(lastConnected);
+                phaseBegan = OptionalLong.of(now.getAsLong());
             }
             if (phase.obstacle()
                     .get()
@@ -108,9 +112,9 @@ public final class PlannedDeparture {
     /** Only a singleton is worth waiting for a master that is offline. */
     private boolean isWorthWaitingFor(String what, DeparturePhase phase, long now) {
         boolean inTouch = connected.getAsBoolean();
-        lastConnected = inTouch ? now : lastConnected;
-        boolean hopeless =
-                !inTouch && (!runsSingletons.getAsBoolean() || now - lastConnected >= ANNOUNCEMENT.toNanos());
+        lastConnected = OptionalLong.of(inTouch ? now : lastConnected.orElse(now));
+        boolean hopeless = !inTouch
+                && (!runsSingletons.getAsBoolean() || now - lastConnected.getAsLong() >= reconnectTimeout.toNanos());
         if (hopeless || now - phaseBegan.getAsLong() >= phase.timeout().toNanos()) {
             LOG.info("this node no longer waits for {}", what);
             return false;

@@ -3,33 +3,23 @@ package dev.covey.agent.guests.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.transfer.TransferChannel;
-import dev.covey.agent.guests.transfer.TransferClient;
-import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
-import dev.covey.runtime.time.Clock;
-import dev.covey.wire.SetHash;
-import dev.covey.wire.v1.Item;
-import dev.covey.wire.v1.TransferRequest;
-import dev.covey.wire.v1.VolumeCopy;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Copies disks over a real connection, and interrupts replica updates and rollbacks. */
+/** Copies disks over a real connection, and interrupts snapshots and rollbacks. */
 @Timeout(60)
 final class BlockSyncTest {
 
@@ -90,9 +80,7 @@ final class BlockSyncTest {
             TransferChannel incoming = new TransferChannel(accepted, accepted);
             tasks.executeHeavy(() -> ended.complete(answer(incoming, receiver)));
             try (TransferChannel outgoing = new TransferChannel(client, client)) {
-                if (receiver instanceof ReplicaReceiver) {
-                    outgoing.awaitSuccess();
-                }
+
                 return BlockSync.send(source, SIZE, outgoing, progress);
             } finally {
                 var _ = ended.join();
@@ -138,19 +126,6 @@ final class BlockSyncTest {
         }
     }
 
-    private record ReplicaReceiver(VolumeReplicator replicator, String sender) implements Receiver {
-        @Override
-        public void receive(TransferChannel channel) throws IOException {
-            replicator.receive(
-                    sender,
-                    TransferRequest.newBuilder()
-                            .setSubject("v")
-                            .setFirmwareVariables(ByteString.copyFromUtf8("boot entries"))
-                            .build(),
-                    channel);
-        }
-    }
-
     private VolumeStore prepared(VolumeItem volume) {
         VolumeStore store = new VolumeStore(
                 "node", directory.resolve("volumes"), new HostPrograms("/usr/bin:/bin"), IdGenerator.secure());
@@ -168,70 +143,6 @@ final class BlockSyncTest {
 
     private static VolumeItem.Builder volume() {
         return VolumeItem.newBuilder().setId("v").setCopy("v-0").setSize(SIZE).setCreate(true);
-    }
-
-    @Test
-    void aReplicaChangesOnlyByACompleteUpdateFromItsVolumesWorker() throws IOException {
-        Item item = Item.newBuilder()
-                .setKey("replica/v")
-                .setVolume(volume().setPrimaryNode("primary"))
-                .build();
-        DesiredState desired = new DesiredState();
-        assertThat(desired.replace(Map.of(item.getKey(), item), SetHash.of(item)))
-                .isTrue();
-        VolumeStore store = prepared(item.getVolume());
-        var replicator = new VolumeReplicator(
-                desired,
-                store,
-                new TransferClient(
-                        _ -> {
-                            throw new AssertionError("a replica sends nothing");
-                        },
-                        Clock.system()),
-                () -> 1000,
-                tasks);
-        Receiver primary = new ReplicaReceiver(replicator, "primary");
-        Path first = disk("first", 1, 68);
-        Path second = disk("second", 2, 69);
-        Path replica = store.path(item.getVolume());
-        identify(store, VolumeCopy.Role.REPLICA);
-        send(first, (_, _) -> {}, primary);
-        assertThat(store.firmwareVariables(item.getVolume()))
-                .asString(StandardCharsets.UTF_8)
-                .isEqualTo("boot entries");
-
-        assertThatThrownBy(() -> send(second, (_, _) -> {}, new ReplicaReceiver(replicator, "stranger")))
-                .hasMessageContaining("expects no replica");
-        assertThatThrownBy(() -> send(
-                        second,
-                        (examined, _) -> {
-                            if (examined > 66L * BLOCK) {
-                                throw new IOException("power failure");
-                            }
-                        },
-                        primary))
-                .hasMessage("power failure");
-        assertThat(Files.mismatch(first, replica))
-                .as("after an interrupted update")
-                .isEqualTo(-1);
-
-        send(second, (_, _) -> {}, primary);
-        assertThat(Files.mismatch(second, replica)).isEqualTo(-1);
-
-        assertThatThrownBy(() -> send(first, (_, _) -> identify(store, VolumeCopy.Role.PRIMARY), primary))
-                .hasMessageContaining("from a failover");
-        assertThat(Files.mismatch(second, replica))
-                .as("after a failover during an update")
-                .isEqualTo(-1);
-    }
-
-    private static void identify(VolumeStore store, VolumeCopy.Role role) {
-        VolumeCopy identity = VolumeCopy.newBuilder()
-                .setCopy("v-0")
-                .setVolume("v")
-                .setRole(role)
-                .build();
-        store.records("v-0").updateIdentity(old -> CopyIdentities.updated(old, identity));
     }
 
     @Test
