@@ -74,7 +74,7 @@ export default function EditInstance({ item, onClose }: { item: Instance; onClos
       )}
       {vm ? null : <SecretFields />}
       <More label="More">
-        <ClassField />
+        <ClassField vm={vm} />
         <FieldRow>
           <form.Select
             name="restartPolicy"

@@ -28,9 +28,19 @@ const CPU_MODELS = [
 
 const useInstanceForm = useEnclosingForm<"UpdateInstanceRequest">;
 
-export function ClassField() {
+export function ClassField({ vm }: { vm: boolean }) {
   const form = useInstanceForm();
-  return <form.Select name="class" label="If its worker is lost" labels={CLASSES} />;
+  return (
+    <>
+      <form.Select name="class" label="If its worker is lost" labels={CLASSES} />
+      {form.values.class === "singleton" && !vm ? (
+        <form.Check
+          name="disposableDisk"
+          label="Move it even if that loses data outside its volumes"
+        />
+      ) : null}
+    </>
+  );
 }
 
 /** A flavor, or processors, memory and disk one by one. */

@@ -8,7 +8,8 @@ import { VolumeTable } from "~/guests/volumes/VolumeTable";
 import { Fact } from "~/platform/ui/Facts";
 import { Page } from "~/platform/ui/Page";
 import { binary } from "~/platform/util/bytes";
-import { exact } from "~/platform/util/time";
+import { exact, relative } from "~/platform/util/time";
+import { useNow } from "~/platform/util/useNow";
 import { ConsoleCard } from "./console/ConsoleCard";
 import { Emulation } from "./Emulation";
 import { INSTANCES_PAGE, VOLUMES_PAGE, addressesOf, portsOf, typeOf } from "./guest";
@@ -37,6 +38,7 @@ export function InstancePage({ Footer }: { Footer: ComponentType<{ instance: Ins
       <div className={styles["cards"]}>
         <Overview instance={instance} />
         {guest ? <Hardware guest={guest} flavor={instance.flavorName} /> : null}
+        {guest?.protection ? <Protection protection={guest.protection} /> : null}
         <FactCard title="Network">
           <Fact name="Addresses">
             {addressesOf(instance).map((address) => (
@@ -89,6 +91,19 @@ function Overview(props: { instance: Instance }) {
       {policy ? <Fact name="Restarts">{policy}</Fact> : null}
       {guest?.bootOrder ? <Fact name="Boot order">{guest.bootOrder}</Fact> : null}
       <Fact name="Created">{exact(instance.createdAt)}</Fact>
+    </FactCard>
+  );
+}
+
+function Protection({ protection }: { protection: NonNullable<Guest["protection"]> }) {
+  const { summary, replicatedAt, lastBackupAt } = protection;
+  const now = useNow();
+  const age = (at: string) => <span title={exact(at)}>{relative(at, now)}</span>;
+  return (
+    <FactCard title="Protection">
+      <Fact name="If its worker is lost">{summary}</Fact>
+      <Fact name="Last replication">{replicatedAt ? age(replicatedAt) : "None"}</Fact>
+      <Fact name="Last backup">{lastBackupAt ? age(lastBackupAt) : "None recorded"}</Fact>
     </FactCard>
   );
 }

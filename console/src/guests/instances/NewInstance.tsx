@@ -89,7 +89,7 @@ export default function NewInstance({ onClose }: { onClose(): void }) {
             : []
         }
       />
-      <ClassField />
+      <ClassField vm={vm} />
       <AccessFields />
       <More label="More">
         <PlaceFields />

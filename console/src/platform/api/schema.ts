@@ -766,6 +766,7 @@ export interface CreateInstanceRequest {
     protocol?: "tcp" | "udp";
   }[];
   class?: "keep" | "replica" | "singleton";
+  disposableDisk?: boolean;
   sshKey?: string;
   restartPolicy?: "always" | "onFailure" | "never";
   shutdownSeconds?: number;
@@ -1378,6 +1379,8 @@ export interface Guest {
   } | null;
   volumes: Mount[];
   migration: string;
+  disposableDisk: boolean;
+  protection: null | Protection;
 }
 
 export interface Health {
@@ -2245,6 +2248,13 @@ export interface ProjectInventory {
   }[];
 }
 
+export interface Protection {
+  failsOver: boolean;
+  summary: string;
+  replicatedAt: string | null;
+  lastBackupAt: string | null;
+}
+
 export interface PullImageRequest {
   name: string;
   reference: string;
@@ -3060,6 +3070,7 @@ export interface UpdateInstanceRequest {
     protocol?: "tcp" | "udp";
   }[];
   class?: "keep" | "replica" | "singleton";
+  disposableDisk?: boolean;
   sshKey?: string;
   restartPolicy?: "always" | "onFailure" | "never";
   shutdownSeconds?: number;
@@ -7961,6 +7972,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       enum: ["keep","replica","singleton"],
       description: "What happens to it when its worker is lost.",
     },
+    "disposableDisk": {
+      type: "boolean",
+      default: false,
+      description: "Whether a singleton container may fail over without the data that is outside its volumes. Otherwise it waits for its worker if it has such data.",
+    },
     "sshKey": {
       type: "string",
       default: "",
@@ -8110,6 +8126,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       enum: ["keep","replica","singleton"],
       description: "What happens to it when its worker is lost.",
+    },
+    "disposableDisk": {
+      type: "boolean",
+      description: "Whether a singleton container may fail over without the data that is outside its volumes. Otherwise it waits for its worker if it has such data.",
     },
     "sshKey": {
       type: "string",

@@ -2,12 +2,16 @@ package dev.covey.simulation;
 
 import dev.covey.master.cluster.ProductSet;
 import dev.covey.master.platform.dispatch.MasterListBuilder;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.wiring.AllProducts;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -27,6 +31,7 @@ import dev.covey.simulation.master.SimulatedJobs;
 import dev.covey.simulation.network.SimulatedNetwork;
 import dev.covey.simulation.store.EpochWriterChecker;
 import dev.covey.simulation.store.SimulatedRaftGroup;
+import dev.covey.simulation.time.NodeClock;
 import dev.covey.simulation.time.VirtualTimeScheduler;
 import dev.covey.simulation.trace.RowLines;
 import dev.covey.simulation.trace.SimulationTrace;
@@ -117,7 +122,10 @@ public final class ClusterSimulation {
                 names,
                 name -> world.machine(name).flatMap(SimulatedMachine::runningMaster),
                 faults::add));
-        seed().cluster("covey");
+        TransactionBuilder first =
+                draft().create(ResourceMeta.first("covey", "covey", NodeClock.BEGINNING), OwnClusterSpec.initial(""));
+        FeatureLevel.latest().addTo(first);
+        seed().commit(first);
         machines.values().forEach(m -> seed().node(m.name(), m.roles().toArray(NodeRole[]::new)));
     }
 
@@ -181,15 +189,16 @@ public final class ClusterSimulation {
         seed().create(
                         name,
                         new WorkerInstanceSpec(
-                                "web",
-                                "small",
-                                true,
-                                List.of(),
-                                Map.of(),
-                                List.of(),
-                                InstanceSpec.Placement.NONE,
-                                kind,
-                                LaunchSettings.NONE));
+                                        "web",
+                                        "small",
+                                        true,
+                                        List.of(),
+                                        Map.of(),
+                                        List.of(),
+                                        InstanceSpec.Placement.NONE,
+                                        kind,
+                                        LaunchSettings.NONE)
+                                .with(InstanceOptions.DEFAULT.withDisposableDisk(kind == InstanceClass.SINGLETON)));
     }
 
     /** Gives an instance a volume on a worker before anything runs. It is replicated to another one every minute. */

@@ -29,7 +29,8 @@ final class InstanceBench {
                 workers.add(worker(lab, master, i));
             }
             TwoNetworkLab.covey(master, "cluster update --singleton-lease 8s");
-            TwoNetworkLab.covey(master, "instance create db --class singleton" + HeartbeatInstance.RUN);
+            TwoNetworkLab.covey(
+                    master, "instance create db --class singleton --disposable-disk" + HeartbeatInstance.RUN);
             List<Double> seconds = new ArrayList<>();
             while (workers.size() > 1) {
                 seconds.add(away(master, workers));

@@ -42,6 +42,7 @@ import dev.covey.master.guests.networks.NetworkController;
 import dev.covey.master.guests.networks.NetworkKind;
 import dev.covey.master.guests.networks.SegmentAssignments;
 import dev.covey.master.guests.networks.SegmentView;
+import dev.covey.master.guests.placement.VolumeContactController;
 import dev.covey.master.guests.secrets.SecretConsumer;
 import dev.covey.master.guests.secrets.SecretKind;
 import dev.covey.master.guests.volumes.PoolEndpoints;
@@ -109,6 +110,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
     public void addTo(TermBuilder term) {
         term.add(
                 new InstancesController(term.liveness(), new MigrationArbiter()),
+                new VolumeContactController(term.liveness()),
                 new DrainMigrationController(),
                 new FailureHistoryController(),
                 new NetworkController(),

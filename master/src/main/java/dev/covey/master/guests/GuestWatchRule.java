@@ -2,13 +2,13 @@ package dev.covey.master.guests;
 
 import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.watch.WatchedChange;
+import dev.covey.master.guests.instances.LastBackup;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.RepositorySpec;
-import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +25,12 @@ record GuestWatchRule() implements WatchRule {
     public Function<WatchedChange, Stream<Key>> open(Set<Kind> wanted, Resources start) {
         return change -> {
             List<Key> keys = new ArrayList<>();
-            // An instance shows its migration and the sizes of its volumes.
+            // An instance shows its migration, its volumes, and how its data is protected.
             change.idBelow(InstanceMigration.PREFIX)
-                    .or(() -> change.after(GuestKinds.VOLUME).map(VolumeSpec::instance))
+                    .or(() -> change.idBelow(LastBackup.PREFIX))
+                    .or(() -> change.idOf(GuestKinds.VOLUME)
+                            .flatMap(id -> change.resources().get(GuestKinds.VOLUME, id))
+                            .map(volume -> volume.spec().instance()))
                     .filter(id -> !id.isEmpty())
                     .ifPresent(id -> keys.add(new Key(GuestKinds.INSTANCE, id)));
             if (wanted.contains(GuestKinds.SECRET)) {

@@ -72,6 +72,7 @@ final class DataLossTest {
             PATCH volumes/stale {'replicateEveryMinutes': 60} | volume update stale --every 1h --no-wait | since
             PATCH instances/db {'node': ''} | instance update db --node= --no-wait | 'db' is deleted, because
             PATCH instances/off {'running': true} | instance start off --no-wait | 'off' is deleted, because
+            PATCH instances/own {'disposableDisk': true} | instance update own --disposable-disk --no-wait | deleted
             """;
 
     @TempDir
@@ -124,7 +125,8 @@ final class DataLossTest {
         cluster.addWorker("w4");
         cluster.volume("stale", "w4", "w3", VolumeStatus.State.BLOCKED);
         cluster.instance("db", "w4", "'image': 'web', 'class': 'singleton', 'node': 'w4'");
-        cluster.instance("off", "w4", "'image': 'web', 'class': 'singleton', 'running': false");
+        cluster.instance("off", "w4", "'image': 'web', 'class': 'singleton', 'disposableDisk': true, 'running': false");
+        cluster.instance("own", "w4", "'image': 'web', 'class': 'singleton'");
         String db = new Resources(cluster.local.fixture.store.view())
                 .find(GuestKinds.INSTANCE, "db")
                 .id();

@@ -3,6 +3,7 @@ package dev.covey.model.guests;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.guests.storage.VolumeMount;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param sshKey one line of {@code authorized_keys}, in addition to the keypair; empty for none
  * @param machine present for a virtual machine
  * @param hostPorts the ports that the member of a stateful cluster publishes for clients, without a load balancer
+ * @param disposableDisk whether a failover may discard what it has written outside its volumes
  */
 @Copyable
 public record InstanceOptions(
@@ -29,12 +31,13 @@ public record InstanceOptions(
         List<VolumeMount> volumes,
         String sshKey,
         Optional<MachineSettings> machine,
-        @Setting(byDefault = "[]") List<PublishedPort> hostPorts)
+        @Setting(byDefault = "[]") List<PublishedPort> hostPorts,
+        @SinceLevel(2) @Setting(byDefault = "false") boolean disposableDisk)
         implements InstanceOptionsBuilder.With {
 
     /** The options of an instance that sets none. */
     public static final InstanceOptions DEFAULT = new InstanceOptions(
-            Optional.empty(), RestartPolicy.ALWAYS, 0, 0, 0, List.of(), "", Optional.empty(), List.of());
+            Optional.empty(), RestartPolicy.ALWAYS, 0, 0, 0, List.of(), "", Optional.empty(), List.of(), false);
 
     /** The upper bound of the shutdown timeout and the boot delay. */
     public static final int MAX_SECONDS = 3600;

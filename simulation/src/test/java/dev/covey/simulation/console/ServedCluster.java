@@ -61,7 +61,6 @@ final class ServedCluster implements AutoCloseable {
         Duration shift = Duration.between(NodeClock.BEGINNING, setup.now());
         simulation.machines().forEach(machine -> machine.clock().step(shift));
         TransactionBuilder rows = simulation.draft();
-        FeatureLevel.latest().addTo(rows);
         for (Admin admin : setup.admins()) {
             rows.create(
                     ResourceMeta.first("a-" + admin.name(), admin.name(), setup.now()),

@@ -6,6 +6,8 @@ import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.guests.volumes.CopyIdentities;
+import dev.covey.agent.guests.volumes.RecentStart;
+import dev.covey.agent.guests.volumes.ReplicationGroup;
 import dev.covey.agent.guests.volumes.VolumeReconciler;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
@@ -21,7 +23,6 @@ import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,8 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
     private final UnassignedGrace grace;
     private final ClusterTimeEstimate time;
     private final Function<String, Optional<SimulatedVolumeAgent>> peers;
-    private final Map<String, Long> replicatedAt = new HashMap<>();
+    private final Map<List<String>, Long> replicatedAt = new HashMap<>();
+    private final RecentStart start;
 
     /** {@code peers} returns the agent of another machine, if it runs and can be reached. */
     SimulatedVolumeAgent(
@@ -69,6 +71,7 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
         this.grace = grace;
         this.time = time;
         this.peers = peers;
+        this.start = new RecentStart(body.clock().millis(), body.clock().nanos());
     }
 
     @Override
@@ -92,18 +95,18 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
                 .forEach((name, identity) ->
                         disk.get(name).ifPresent(copy -> copy.record = CopyIdentities.updated(copy.record, identity)));
         deleteOthers(wanted, section.incarnation(), now);
-        replicated().stream()
-                .filter(volume -> !replicatedAt.containsKey(volume.getCopy())
-                        || now - replicatedAt.get(volume.getCopy())
-                                >= Duration.ofSeconds(volume.getReplication().getIntervalSeconds())
-                                        .toNanos())
-                .filter(this::replicate)
-                .forEach(volume -> replicatedAt.put(volume.getCopy(), now));
+        for (ReplicationGroup group : ReplicationGroup.all(desired)) {
+            Long last = replicatedAt.get(group.copies());
+            if ((last == null || now - last >= group.interval().toNanos()) && replicate(group)) {
+                replicatedAt.put(group.copies(), now);
+            }
+        }
+
         report.items(
                 VolumeReconciler.PREFIX,
                 section.items().values().stream()
                         .filter(Item::hasVolume)
-                        .collect(Collectors.toMap(Item::getKey, this::status)));
+                        .collect(Collectors.toMap(Item::getKey, item -> status(item, now))));
         report.copies(disk.records());
         return history.known().isEmpty() ? IDLE : POLL_INTERVAL;
     }
@@ -125,7 +128,7 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
         }
     }
 
-    private ItemStatus status(Item item) {
+    private ItemStatus status(Item item, long now) {
         VolumeItem volume = item.getVolume();
         Optional<DiskCopy> copy = disk.get(volume.getCopy());
         return ItemStatus.newBuilder()
@@ -136,6 +139,7 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
                 .setReplicatedMillis(copy.filter(SimulatedVolumeAgent::isReplica)
                         .map(found -> found.record.getCopies(0).getDataMillis())
                         .orElse(0L))
+                .setRecentStart(volume.getPrimaryNode().isEmpty() ? 0 : start.at(now))
                 .build();
     }
 
@@ -143,17 +147,13 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
         return copy.record.getCopiesCount() == 1 && copy.record.getCopies(0).getRole() == VolumeCopy.Role.REPLICA;
     }
 
-    private List<VolumeItem> replicated() {
-        return desired.withPrefix(VolumeReconciler.PREFIX).items().values().stream()
-                .map(Item::getVolume)
-                .filter(VolumeItem::hasReplication)
-                .sorted(Comparator.comparing(VolumeItem::getId))
-                .toList();
-    }
-
     /** Updates all replicas that can be reached. */
     void replicateAll() {
-        replicated().forEach(this::replicate);
+        ReplicationGroup.all(desired).forEach(this::replicate);
+    }
+
+    private boolean replicate(ReplicationGroup group) {
+        return group.volumes().stream().allMatch(this::replicate);
     }
 
     private boolean replicate(VolumeItem volume) {

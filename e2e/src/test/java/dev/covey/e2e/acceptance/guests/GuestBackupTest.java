@@ -30,6 +30,8 @@ final class GuestBackupTest {
         assertThat(lab.refused("backup instance save")).contains("no repository");
         lab.covey("backup repository add local --to /root/backups --passphrase-file" + " /root/pass");
         assertThat(lab.covey("backup instance save")).contains("Backed up 2 instances");
+        assertThat(lab.api("instances/box").at("/guest/protection").has("lastBackupAt"))
+                .isTrue();
         lab.covey("backup repository schedule local --instance vm");
         lab.covey("instance delete vm --yes");
         assertThat(lab.refused("backup instance save")).contains("There is no instance 'vm'");

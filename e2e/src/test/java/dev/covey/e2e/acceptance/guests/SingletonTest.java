@@ -51,7 +51,10 @@ final class SingletonTest {
         join(one);
         until(
                 "the worker says what it has",
-                () -> machines.exit(master, "instance create db --class singleton" + HeartbeatInstance.RUN) == 0);
+                () -> machines.exit(
+                                master,
+                                "instance create db --class singleton --disposable-disk" + HeartbeatInstance.RUN)
+                        == 0);
         join(two);
         until("it runs", () -> !HeartbeatInstance.of(one).isEmpty());
     }

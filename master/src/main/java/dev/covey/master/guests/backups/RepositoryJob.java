@@ -5,6 +5,7 @@ import dev.covey.master.guests.archives.CopyInstanceRequest;
 import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.instances.LastBackup;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
@@ -15,6 +16,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.StoredAt;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -25,6 +27,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -139,6 +142,11 @@ public final class RepositoryJob implements OperationJob {
             case DELETE -> {
                 String backup = asked.backup().orElseThrow();
                 ask(job, repository, RepositoryRequest.newBuilder().setDelete(backup));
+                Optional<String> instance =
+                        LastBackup.instanceOf(job.resources().view(), backup);
+                if (instance.isPresent()) {
+                    steps.run(job, "forget", new RecordLastBackup(instance.get(), Optional.empty()));
+                }
                 yield "backup " + backup;
             }
         };
@@ -262,5 +270,16 @@ public final class RepositoryJob implements OperationJob {
             job.log("Saved '%s' as backup %s, with %d KiB of new data."
                     .formatted(instance.name(), backup.getId(), added >> 10));
         }
+        Instant began = job.resources()
+                .require(CoreKinds.OPERATION, job.operation())
+                .meta()
+                .createdAt();
+
+        steps.run(
+                job,
+                "record " + instance.id(),
+                new RecordLastBackup(
+                        instance.id(),
+                        Optional.of(new LastBackup(repository.key().id(), backup.getId(), began))));
     }
 }

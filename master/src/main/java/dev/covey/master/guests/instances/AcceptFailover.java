@@ -17,9 +17,8 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 
 /**
- * Lets a singleton start from replicas that are further behind than its volumes' data loss limits allow. The consent
- * applies only to the current loss of its worker. The writes that the replicas lack stay on that worker, in separate
- * volumes.
+ * Lets a singleton start from replicas that {@code FailoverCheck} has refused. The consent applies only to the current
+ * loss of its worker. The writes that the replicas lack stay on that worker, in separate volumes.
  *
  * @param instance id or name
  */

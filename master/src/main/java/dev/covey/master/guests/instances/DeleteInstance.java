@@ -45,6 +45,7 @@ public record DeleteInstance(String instance) implements Command {
         }
         builder.delete(old);
         builder.delete(InstanceMigration.PREFIX + old.id());
+        context.resources().view().get(LastBackup.PREFIX + old.id()).ifPresent(row -> builder.delete(row.key()));
         context.resources()
                 .view()
                 .get(OwnDiskSearch.CHOICE_PREFIX + old.id())

@@ -23,6 +23,8 @@ import java.util.Optional;
  * @param shutdownSeconds How long it may take to shut down; 0: the default.
  * @param machine Absent for containers and for members of elastic clusters.
  * @param migration Id of the operation that is migrating it; empty for none.
+ * @param disposableDisk Whether a singleton may fail over without the data that is outside its volumes.
+ * @param protection What it would lose with its worker. Absent for instances that an elastic cluster replaces.
  */
 public record GuestView(
         boolean vm,
@@ -36,7 +38,9 @@ public record GuestView(
         String sshKey,
         Optional<MachineSettings> machine,
         List<MountView> volumes,
-        String migration) {
+        String migration,
+        boolean disposableDisk,
+        Optional<ProtectionView> protection) {
 
     /**
      * An attached volume.
@@ -88,6 +92,11 @@ public record GuestView(
                 volumes,
                 InstanceMigration.active(resources.view(), id)
                         .map(InstanceMigration::operation)
-                        .orElse(""));
+                        .orElse(""),
+                options.disposableDisk(),
+                resources
+                        .get(GuestKinds.WORKER_INSTANCE, id)
+                        .filter(_ -> spec.keepsData())
+                        .map(instance -> ProtectionView.of(instance, resources)));
     }
 }

@@ -75,7 +75,8 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
                 Optional.of(reported.getMigration().getNumber()).filter(number -> number > 0),
                 Optional.of(reported.getExit()).flatMap(InstanceAssignments::exit),
                 Optional.of(reported.getHealthy()).filter(_ -> reported.hasHealthy()),
-                Optional.of(reported.getVersion()).filter(version -> version > 0));
+                Optional.of(reported.getVersion()).filter(version -> version > 0),
+                bounded(reported.getDeclaredPathsList()));
     }
 
     private static Optional<InstanceExit> exit(ExitReport reported) {

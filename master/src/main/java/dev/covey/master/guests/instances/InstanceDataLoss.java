@@ -1,5 +1,6 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -81,14 +82,17 @@ public final class InstanceDataLoss {
         if (availability(after, node).isEmpty()) {
             return Optional.of(disk + "is lost with its worker.");
         }
-        return !reasonsToRecreate(old.spec(), node, before).containsAll(reasonsToRecreate(next.get(), node, after))
+        return !reasonsToRecreate(old, node, before)
+                        .containsAll(
+                                reasonsToRecreate(after.require(GuestKinds.WORKER_INSTANCE, old.id()), node, after))
                 ? Optional.of(disk + "is deleted, because the instance is created anew on another worker.")
                 : Optional.empty();
     }
 
     /** Returns why the rescheduler moves it without its disk as soon as another worker has room. */
     private static Set<RecreationReason> reasonsToRecreate(
-            WorkerInstanceSpec instance, String node, Resources resources) {
+            Resource<WorkerInstanceSpec, InstanceStatus> resource, String node, Resources resources) {
+        WorkerInstanceSpec instance = resource.spec();
         Set<RecreationReason> reasons = EnumSet.noneOf(RecreationReason.class);
         if (!instance.running()
                 || !instance.kind().moves()
@@ -103,11 +107,14 @@ public final class InstanceDataLoss {
         if (replica && !preferred.equals(node) && isActive(resources, preferred)) {
             reasons.add(RecreationReason.PREFERS_ANOTHER);
         }
-        if (resources
-                .get(CoreKinds.NODE, node)
-                .flatMap(Resource::status)
-                .map(NodeStatus::state)
-                .equals(Optional.of(NodeStatus.State.LOST))) {
+        boolean waits =
+                !replica && new OwnDiskData(resources, resource).describe().isPresent();
+        if (!waits
+                && resources
+                        .get(CoreKinds.NODE, node)
+                        .flatMap(Resource::status)
+                        .map(NodeStatus::state)
+                        .equals(Optional.of(NodeStatus.State.LOST))) {
             reasons.add(RecreationReason.LOST);
         }
         return reasons;

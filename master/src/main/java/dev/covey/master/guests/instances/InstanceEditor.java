@@ -57,7 +57,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 List.of(),
                 "",
                 hardware,
-                List.of());
+                List.of(),
+                false);
         return new WorkerInstanceSpec(
                 image.id(),
                 "",
@@ -121,7 +122,6 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 next.kind() != InstanceClass.REPLICA || next.options().volumes().isEmpty(),
                 "class",
                 "must be keep or singleton, because only one instance may open a volume.");
-
         return next;
     }
 
@@ -133,6 +133,10 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
             launch.process().requireDefault(useUserData);
             FieldChecks.require(launch.environment().isEmpty(), "environment", useUserData);
             FieldChecks.require(launch.secrets().isEmpty(), "secrets", useUserData);
+            FieldChecks.require(
+                    !settings.disposableDisk(),
+                    "disposableDisk",
+                    "cannot be set for a virtual machine. Replicate its volumes instead.");
             FieldChecks.require(
                     launch.privileges().equals(ContainerPrivileges.DEFAULT),
                     "capabilities",
@@ -189,7 +193,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                                 hardware.firmware().orElse(MachineSettings.Firmware.BIOS),
                                 hardware.cpuModel().orElseGet(() -> commonCpuModel(resources)),
                                 hardware.bridges().orElse(List.of()))),
-                old.hostPorts());
+                old.hostPorts(),
+                settings.disposableDisk());
     }
 
     private static InstanceOptions.RestartPolicy usualRestartPolicy(boolean machine) {

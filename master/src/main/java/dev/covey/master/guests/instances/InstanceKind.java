@@ -89,7 +89,7 @@ public final class InstanceKind {
                         write -> new DeleteInstance(write.target()))
                 .write(
                         "failover",
-                        "Starts a singleton whose worker is lost from replicas that are older than their limit.",
+                        "Starts a singleton whose worker is lost from replicas that Covey does not use by itself, such as old ones.",
                         write -> new AcceptFailover(write.target()))
                 .write(
                         "recover",
@@ -126,6 +126,11 @@ public final class InstanceKind {
                         Column.of("Secrets", "secrets").detail(),
                         Column.of("Network", "backendNetwork").detail(),
                         Column.of("Class", "class").detail(),
+                        Column.of("If worker lost", "guest.protection.summary").detail(),
+                        Column.of("Replicated", "guest.protection", "{replicatedAt:date}")
+                                .detail(),
+                        Column.of("Last backup", "guest.protection", "{lastBackupAt:date}")
+                                .detail(),
                         Column.of("Restart", "guest.restartPolicy").detail(),
                         Column.of("Zone", "zone").detail(),
                         Column.of("Apart", "apart").detail(),

@@ -24,6 +24,8 @@ import java.util.Optional;
  * @param running Whether it should run.
  * @param ports The ports to publish on its worker.
  * @param instanceClass What happens to it when its worker is lost.
+ * @param disposableDisk Whether a singleton container may fail over without the data that is outside its volumes.
+ *     Otherwise it waits for its worker if it has such data.
  * @param sshKey A public key that can log in, as a line of authorized_keys; empty for none.
  */
 public record InstanceSettings(
@@ -48,6 +50,8 @@ public record InstanceSettings(
                         "keep (default): it waits for the worker, with its disk. replica: a replacement starts elsewhere. singleton: a replacement starts once the old one is certain to have stopped.")
         @JsonProperty("class")
         InstanceClass instanceClass,
+
+        @Setting(byDefault = "false") boolean disposableDisk,
 
         @Setting(byDefault = "\"\"", option = Setting.NO_OPTION)
         String sshKey,
@@ -216,6 +220,7 @@ public record InstanceSettings(
                 LaunchInput.of(spec),
                 spec.ports(),
                 spec.onWorker().map(WorkerInstanceSpec::kind).orElse(InstanceClass.REPLICA),
+                options.disposableDisk(),
                 options.sshKey(),
                 new StartAndStop(
                         Optional.of(options.restart()),

@@ -42,7 +42,7 @@ public enum InstanceWorkload implements WorkloadKind {
                     Shared.MOVES_FIRST,
                     Shared.MIGRATES,
                     Shared.BLOCKS,
-                    "Starts on another worker once its lease has run out, if its volumes are shared or their replicas are within the limit on data loss. Otherwise it waits, and an alarm names the command that accepts the loss.",
+                    "Starts on another worker once its lease has run out, if all of its data is in volumes, and those are shared or have replicas from one moment within the limit on data loss. Otherwise it waits, and an alarm names the command that accepts the loss.",
                     Shared.RESTORED)),
     SINGLETON_WITHOUT_VOLUMES(
             "Singleton without volumes",
@@ -51,7 +51,7 @@ public enum InstanceWorkload implements WorkloadKind {
                     Shared.MOVES_FIRST,
                     Shared.MIGRATES,
                     Shared.BLOCKS,
-                    "Starts on another worker with a new disk once its lease has run out.",
+                    "Waits for the node, and an alarm says so. With a disposable disk, it starts on another worker with a new disk once its lease has run out.",
                     Shared.RESTORED)),
     PINNED(
             "Pinned instance",

@@ -1,5 +1,6 @@
 package dev.covey.master.guests.placement;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.model.ReportedState;
 import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param copy the copy that the report is about
  * @param open whether an instance has it open
  * @param dataFrom of a replica: when its data was current
+ * @param recentStart of a replica: identifies the start of its worker's agent, in the first minutes after it
  */
 @StoredAt(ObservedVolume.PREFIX)
 public record ObservedVolume(
@@ -21,7 +23,20 @@ public record ObservedVolume(
         ReportedState state,
         String why,
         boolean open,
-        Optional<Instant> dataFrom) {
+        Optional<Instant> dataFrom,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> recentStart) {
+
+    /** Creates the report of a worker that has run for a while. */
+    public ObservedVolume(
+            String node,
+            String copy,
+            long generation,
+            ReportedState state,
+            String why,
+            boolean open,
+            Optional<Instant> dataFrom) {
+        this(node, copy, generation, state, why, open, dataFrom, Optional.empty());
+    }
 
     /** The prefix of the reports on volumes. */
     public static final String PREFIX = "o/volume/";

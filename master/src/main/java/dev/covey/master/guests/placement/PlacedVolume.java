@@ -1,7 +1,6 @@
 package dev.covey.master.guests.placement;
 
 import dev.covey.model.Resource;
-import dev.covey.model.ShellWords;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -11,8 +10,6 @@ import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -103,35 +100,6 @@ public record PlacedVolume(
         return location.incarnation() != view.incarnation() && location.provisioned() && !isShared();
     }
 
-    /**
-     * Returns why the volume may not fail over by itself: its replica lacks more writes than the limit allows, and no
-     * administrator has accepted that.
-     *
-     * @param writesEnded since when its instance cannot have written to it
-     */
-    public Optional<String> whyNoFailover(Resources resources, Instant writesEnded) {
-        Optional<Duration> loss = replica(resources.view())
-                .flatMap(VolumeStatus.Replica::dataFrom)
-                .map(dataFrom -> Duration.between(dataFrom, writesEnded));
-        if (loss.isEmpty() || VolumeDecision.of(resources.view(), id()).isPresent()) {
-            return Optional.empty();
-        }
-        Duration limit = spec().replication().orElseThrow().maxLoss();
-        String instance = resources
-                .get(GuestKinds.INSTANCE, spec().instance())
-                .map(Resource::name)
-                .orElse("");
-        return loss.filter(span -> span.compareTo(limit) > 0)
-                .map(span ->
-                        "The replica of volume '%s' lacks up to %d min of writes, and its limit is %d min. Instance '%s' waits for its worker. To start it without these writes, run 'covey instance failover %s --yes'."
-                                .formatted(
-                                        name(),
-                                        Math.ceilDiv(span.toMillis(), 60_000),
-                                        limit.toMinutes(),
-                                        instance,
-                                        ShellWords.quote(instance)));
-    }
-
     /** Returns whether an instance on this worker can use the volume without a migration. */
     public boolean isUsableOn(String node) {
         if (location.node().equals(node)) {
@@ -187,10 +155,12 @@ public record PlacedVolume(
     /** Returns the replica as its worker last reported it. */
     public Optional<VolumeStatus.Replica> replica(StoreView view) {
         return replicaNode()
-                .map(node -> new VolumeStatus.Replica(
-                        node,
-                        ObservedVolume.of(view, ObservedVolume.REPLICA_PREFIX + id(), node, replicaCopy())
-                                .flatMap(ObservedVolume::dataFrom)));
+                .map(node -> new VolumeStatus.Replica(node, replicaReport(view).flatMap(ObservedVolume::dataFrom)));
+    }
+
+    Optional<ObservedVolume> replicaReport(StoreView view) {
+        return replicaNode()
+                .flatMap(node -> ObservedVolume.of(view, ObservedVolume.REPLICA_PREFIX + id(), node, replicaCopy()));
     }
 
     /** Returns the snapshots of the current data, oldest first. */

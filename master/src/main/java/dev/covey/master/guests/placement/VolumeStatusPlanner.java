@@ -1,5 +1,6 @@
 package dev.covey.master.guests.placement;
 
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Plans the status of volumes during one pass of the instances controller, so that an instance and its volumes change
@@ -38,6 +40,7 @@ public final class VolumeStatusPlanner {
     private final ReconcileContext context;
     private final TransactionBuilder builder;
     private final ReplicaLagTracker lag;
+    private final Function<String, Duration> fencingTime;
     private final Set<String> planned = new HashSet<>();
     private final Map<String, Instant> writesEnded = new HashMap<>();
     private final Map<String, String> obstacles = new HashMap<>();
@@ -47,9 +50,18 @@ public final class VolumeStatusPlanner {
     /** The ids of the instances that use each volume. */
     private final Map<String, List<String>> users = new HashMap<>();
 
-    /** Creates a planner that adds its changes to {@code builder}. */
+    /**
+     * Creates a planner that adds its changes to {@code builder}.
+     *
+     * @param fencingTime returns how long after its last contact a worker, given by its id, has stopped its singletons
+     */
     public VolumeStatusPlanner(
-            Resources resources, ReconcileContext context, TransactionBuilder builder, ReplicaLagTracker lag) {
+            Resources resources,
+            ReconcileContext context,
+            TransactionBuilder builder,
+            ReplicaLagTracker lag,
+            Function<String, Duration> fencingTime) {
+        this.fencingTime = fencingTime;
         this.resources = resources;
         this.context = context;
         this.builder = builder;
@@ -112,12 +124,28 @@ public final class VolumeStatusPlanner {
                 || !(unreachable || status.state() == InstanceStatus.State.STOPPED)) {
             return;
         }
-        Instant ended =
-                volume.resource().status().flatMap(VolumeStatus::writesEnded).orElse(context.time());
+        Instant ended = volume.resource()
+                .status()
+                .flatMap(VolumeStatus::writesEnded)
+                .orElseGet(() -> lastPossibleWrite(volume));
         writesEnded.put(volume.id(), ended);
         if (unreachable && instance.running() && !volume.isUnverified(resources.view())) {
-            volume.whyNoFailover(resources, ended).ifPresent(why -> await(volume, new NewestCopy.AwaitCopy(why, true)));
+            new FailoverCheck(resources, volume, ended)
+                    .obstacle()
+                    .ifPresent(why -> await(volume, new NewestCopy.AwaitCopy(why, true)));
         }
+    }
+
+    /**
+     * A singleton stops when its lease runs out, so the hours in which no master ran are no lost writes. Masters below
+     * feature level 2 may have led without keeping the contact current.
+     */
+    private Instant lastPossibleWrite(PlacedVolume volume) {
+        return VolumeContact.of(resources.view(), volume)
+                .filter(_ -> FeatureLevel.isKnownToReach(resources.view(), 2))
+                .map(contact -> contact.heardAt().plus(VolumeContact.PRECISION).plus(fencingTime.apply(contact.node())))
+                .filter(context.time()::isAfter)
+                .orElse(context.time());
     }
 
     /** Shows in the volume's next status why no instance may start on it. */

@@ -68,6 +68,7 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
                 reported.getOpen(),
                 Optional.of(reported.getReplicatedMillis())
                         .filter(millis -> millis > 0)
-                        .map(Instant::ofEpochMilli));
+                        .map(Instant::ofEpochMilli),
+                Optional.of(reported.getRecentStart()).filter(start -> start != 0));
     }
 }

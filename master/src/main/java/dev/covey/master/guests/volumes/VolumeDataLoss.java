@@ -1,5 +1,6 @@
 package dev.covey.master.guests.volumes;
 
+import dev.covey.master.guests.placement.FailoverCheck;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.VolumeDecision;
 import dev.covey.master.platform.command.DataLossRule;
@@ -74,7 +75,7 @@ public final class VolumeDataLoss {
                 .status()
                 .filter(status -> !status.state().isUsable())
                 .flatMap(VolumeStatus::writesEnded)
-                .flatMap(ended -> volume.whyNoFailover(resources, ended))
+                .flatMap(ended -> new FailoverCheck(resources, volume, ended).obstacle())
                 .isPresent();
     }
 

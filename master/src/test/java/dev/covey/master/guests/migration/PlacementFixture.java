@@ -5,6 +5,7 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.status.InstancesController;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.guests.placement.VolumeContactController;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.metrics.ClusterMetrics;
@@ -46,7 +47,9 @@ abstract class PlacementFixture {
 
     final Map<String, Long> lost = new HashMap<>();
     final EngineFixture engine = new EngineFixture(
-            new InstancesController(new Heartbeats(), new MigrationArbiter()), new DrainMigrationController());
+            new InstancesController(new Heartbeats(), new MigrationArbiter()),
+            new DrainMigrationController(),
+            new VolumeContactController(new Heartbeats()));
 
     private final class Heartbeats implements NodeLiveness {
         @Override
@@ -119,7 +122,8 @@ abstract class PlacementFixture {
                 List.of(new VolumeMount("root", VolumeMount.ROOT)),
                 "",
                 Optional.of(hardware),
-                List.of());
+                List.of(),
+                false);
         engine.seed.create(
                 "root",
                 VolumeSpec.of(GIBIBYTE, pool, new VolumeSpec.Origin("a", "", ""))

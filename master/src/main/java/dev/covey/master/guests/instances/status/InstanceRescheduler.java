@@ -1,5 +1,6 @@
 package dev.covey.master.guests.instances.status;
 
+import dev.covey.master.guests.placement.FailoverCheck;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
@@ -15,6 +16,7 @@ import dev.covey.model.guests.InstanceStatus.State;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -33,8 +35,11 @@ public record InstanceRescheduler(
         LeaseRevocationTracker tracker,
         StartFailureTracker failures,
         WorkerInventory workers,
-        SpreadPlacer placer)
+        SpreadPlacer placer,
+        Instant time)
         implements MigrationPolicy.Rescheduling {
+
+    private static final Duration FIRST_REPORT = Duration.ofSeconds(5);
 
     @Override
     public InstanceStatus computeStatus(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
@@ -243,9 +248,11 @@ public record InstanceRescheduler(
 
     private InstanceStatus failOver(Resource<WorkerInstanceSpec, InstanceStatus> resource, InstanceStatus before) {
         WorkerInstanceSpec instance = resource.spec();
-        Optional<String> obstacle = PlacedVolume.attachedTo(resources, instance).stream()
-                .flatMap(volume -> whyNoFailover(volume).stream())
-                .findFirst();
+        Optional<String> obstacle = new OwnDiskData(resources, resource)
+                .whyNoFailover(before.node())
+                .or(() -> PlacedVolume.attachedTo(resources, instance).stream()
+                        .flatMap(volume -> whyNoFailover(volume).stream())
+                        .findFirst());
         if (obstacle.isPresent()) {
             return unreachable(before, obstacle.get());
         }
@@ -261,10 +268,20 @@ public record InstanceRescheduler(
     private Optional<String> whyNoFailover(PlacedVolume volume) {
         Optional<Instant> writesEnded = volume.resource().status().flatMap(VolumeStatus::writesEnded);
         if (volume.isUnverified(resources.view())
-                || (writesEnded.isEmpty() && volume.replicaNode().isPresent())) {
+                || volume.replicaNode()
+                        .filter(node -> writesEnded.isEmpty() || hasJustReturned(node))
+                        .isPresent()) {
             return Optional.of("Its worker is not responding.");
         }
-        return writesEnded.flatMap(ended -> volume.whyNoFailover(resources, ended));
+        return writesEnded.flatMap(ended -> new FailoverCheck(resources, volume, ended).obstacle());
+    }
+
+    /** The stored report on a replica may still be from before its worker's absence. */
+    private boolean hasJustReturned(String node) {
+        return nodeStatus(node)
+                .filter(status -> status.state() == NodeStatus.State.READY
+                        && status.since().plus(FIRST_REPORT).isAfter(time))
+                .isPresent();
     }
 
     private static InstanceStatus unreachable(InstanceStatus before, String why) {

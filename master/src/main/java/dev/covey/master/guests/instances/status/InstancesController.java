@@ -146,9 +146,11 @@ public final class InstancesController implements Controller {
                 tracker,
                 failures,
                 workers,
-                placer);
+                placer,
+                context.time());
         TransactionBuilder builder = context.newTransaction();
-        VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder, lag);
+        VolumeStatusPlanner volumes = new VolumeStatusPlanner(
+                resources, context, builder, lag, node -> silence.timeouts(node).rescheduled());
         var planner = new InstanceStatusPlanner(
                 rescheduler, migrations, volumes, new OwnDiskSearch(resources), builder, context.time());
         Set<String> watched = new HashSet<>();
@@ -227,9 +229,9 @@ public final class InstancesController implements Controller {
                     builder,
                     new EventSpec(severity, "instance_moved", instance.key().toString(), text));
         }
-        if (now.state() == State.BLOCKED
+        if (isBlocked(context.untrackedResources(), instance, now)
                 && instance.status()
-                        .filter(old -> old.state() == State.BLOCKED && old.why().equals(now.why()))
+                        .filter(old -> old.state() == now.state() && old.why().equals(now.why()))
                         .isEmpty()) {
             // The advice changes when another worker reports the disk.
             String text = "Instance '%s' is blocked. %s".formatted(instance.name(), now.why());
@@ -259,6 +261,18 @@ public final class InstancesController implements Controller {
                 context.event(builder, event);
             }
         }
+    }
+
+    /** Returns whether it waits for an administrator because of its own disk. A volume raises its own alarm. */
+    private static boolean isBlocked(
+            Resources resources, Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus now) {
+        return now.state() == State.BLOCKED
+                || (now.state() == State.UNREACHABLE
+                        && instance.spec()
+                                .onWorker()
+                                .flatMap(spec ->
+                                        new OwnDiskData(resources, instance.narrowedTo(spec)).whyNoFailover(now.node()))
+                                .equals(Optional.of(now.why())));
     }
 
     private static void guardPlacements(TransactionBuilder builder, List<InstanceSpec> placed) {

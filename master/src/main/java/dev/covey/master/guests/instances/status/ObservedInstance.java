@@ -9,6 +9,7 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param exit the instance's last exit since the worker's agent started
  * @param healthy whether a member passes its health command, or runs if it has neither that nor a port
  * @param version the version of its stateful cluster that it was last seen running
+ * @param declaredPaths the {@code VOLUME}s of its image that are on its own disk
  */
 @Copyable
 @StoredAt(ObservedInstance.PREFIX)
@@ -30,7 +32,8 @@ public record ObservedInstance(
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> migration,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceExit> exit,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> healthy,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> version)
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> version,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> declaredPaths)
         implements ObservedInstanceBuilder.With {
     /** Creates the report of an instance that is no member of an elastic cluster. */
     public ObservedInstance(
@@ -40,7 +43,7 @@ public record ObservedInstance(
             Optional<InstanceStatus.Applied> applied,
             Optional<Long> migration,
             Optional<InstanceExit> exit) {
-        this(node, state, why, applied, migration, exit, Optional.empty(), Optional.empty());
+        this(node, state, why, applied, migration, exit, Optional.empty(), Optional.empty(), List.of());
     }
 
     /** Creates a report of the state alone. */

@@ -261,6 +261,10 @@ final class InstancesControllerTest {
     void aSingletonIsWithdrawnBeforeItIsRescheduled() {
         worker("w");
         instance("a", InstanceClass.SINGLETON);
+        bench.seed.change(
+                GuestKinds.WORKER_INSTANCE,
+                "a",
+                spec -> spec.with(spec.options().withDisposableDisk(true)));
         put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
         worker("v");
         pass(20, "w", "v");

@@ -1,0 +1,102 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.instances.status.OwnDiskData;
+import dev.covey.master.guests.placement.FailoverCheck;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
+import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an instance would lose if its worker died now.
+ *
+ * @param failsOver Whether it would start on another worker without an administrator.
+ * @param summary What would happen, and which data would be lost, in sentences.
+ * @param replicatedAt When the oldest replica of its volumes was current. Absent if none has a complete replica.
+ * @param lastBackupAt When its newest backup began. Absent if the cluster has no record of one.
+ */
+public record ProtectionView(
+        boolean failsOver, String summary, Optional<Instant> replicatedAt, Optional<Instant> lastBackupAt) {
+
+    /** Builds the view from the present replicas and reports. */
+    public static ProtectionView of(Resource<WorkerInstanceSpec, InstanceStatus> instance, Resources resources) {
+        WorkerInstanceSpec spec = instance.spec();
+        List<PlacedVolume> volumes = PlacedVolume.attachedTo(resources, spec);
+        List<VolumeStatus.Replica> replicas = new ArrayList<>();
+        List<String> exposed = new ArrayList<>();
+        new OwnDiskData(resources, instance)
+                .describe()
+                .filter(_ -> spec.kind() != InstanceClass.REPLICA)
+                .ifPresent(exposed::add);
+        for (PlacedVolume volume : volumes) {
+            Optional<VolumeStatus.Replica> replica = volume.replica(resources.view())
+                    .filter(each -> each.dataFrom().isPresent() && resources.exists(CoreKinds.NODE, each.node()));
+            replica.ifPresent(replicas::add);
+            if (replica.isEmpty() && !volume.isShared()) {
+                exposed.add("volume '%s'".formatted(volume.name()));
+            }
+        }
+        Optional<String> whyWait = exposed.isEmpty()
+                ? whyWait(resources, spec, volumes, replicas)
+                : Optional.of("that worker has the only copy of " + String.join(" and ", exposed));
+        return new ProtectionView(
+                whyWait.isEmpty(),
+                whyWait.map("It waits for its worker, because %s."::formatted)
+                        .orElseGet(() -> failover(spec, !replicas.isEmpty())),
+                replicas.stream().flatMap(each -> each.dataFrom().stream()).min(Comparator.naturalOrder()),
+                LastBackup.of(resources, instance.id()).map(LastBackup::at));
+    }
+
+    private static Optional<String> whyWait(
+            Resources resources,
+            WorkerInstanceSpec spec,
+            List<PlacedVolume> volumes,
+            List<VolumeStatus.Replica> replicas) {
+        if (!spec.kind().moves() || !spec.placement().node().isEmpty()) {
+            return Optional.of(spec.kind().moves() ? "it is pinned" : "its class is keep");
+        }
+        if (!spec.running()) {
+            return Optional.of("it is stopped");
+        }
+        if (replicas.stream().map(VolumeStatus.Replica::node).distinct().count() > 1) {
+            return Optional.of("its replicas are on different workers");
+        }
+        if (FailoverCheck.hasSeveralMoments(resources, spec)) {
+            return Optional.of("its volumes would continue from different moments");
+        }
+        if (replicas.stream()
+                .anyMatch(each ->
+                        resources.require(CoreKinds.NODE, each.node()).spec().availability()
+                                != NodeSpec.Availability.ACTIVE)) {
+            return Optional.of("its replicas' worker is out of service");
+        }
+        return volumes.stream()
+                .filter(volume -> volume.resource()
+                        .status()
+                        .map(VolumeStatus::state)
+                        .filter(state -> state == VolumeStatus.State.DEGRADED || state == VolumeStatus.State.BLOCKED)
+                        .isPresent())
+                .map(volume -> "the replica of volume '%s' is not usable".formatted(volume.name()))
+                .findFirst();
+    }
+
+    private static String failover(WorkerInstanceSpec spec, boolean replicated) {
+        if (spec.options().volumes().isEmpty()) {
+            return "It starts on another worker with a new disk.";
+        }
+        String volumes = replicated
+                ? "It starts on its replicas' worker, without the writes since the last replication."
+                : "It starts on another worker with the same volumes.";
+        return spec.options().rootVolume().isPresent() ? volumes : volumes + " Its files outside volumes are lost.";
+    }
+}
