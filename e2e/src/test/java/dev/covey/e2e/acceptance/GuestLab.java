@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.cli.client.CliException;
+import dev.covey.e2e.lab.HostCondition;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.e2e.lab.TestImages;
@@ -34,6 +35,7 @@ public final class GuestLab {
     public final LabHost master;
     private final Map<LabHost, Integer> numbers = new HashMap<>();
     private final boolean systemd;
+    private final HostCondition[] conditions;
     private int starts;
 
     /**
@@ -51,11 +53,12 @@ public final class GuestLab {
     }
 
     /** The same with a master that is no worker. */
-    public static GuestLab masterUnderSystemd(TestMachines machines) {
-        return new GuestLab(machines, false, true);
+    public static GuestLab masterUnderSystemd(TestMachines machines, HostCondition... conditions) {
+        return new GuestLab(machines, false, true, conditions);
     }
 
-    private GuestLab(TestMachines machines, boolean worker, boolean systemd) {
+    private GuestLab(TestMachines machines, boolean worker, boolean systemd, HostCondition... conditions) {
+        this.conditions = conditions;
         String tiny = TestImages.path("tiny.qcow2");
         TestMachines.needPodman();
         this.machines = machines;
@@ -78,7 +81,7 @@ public final class GuestLab {
     }
 
     private LabHost host(String name) {
-        LabHost host = machines.host(name, numbers.size() + 1);
+        LabHost host = machines.host(name, numbers.size() + 1, conditions);
         numbers.put(host, numbers.size() + 1);
         if (systemd) {
             host.startSystemd();
