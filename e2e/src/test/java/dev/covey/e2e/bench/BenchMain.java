@@ -24,7 +24,8 @@ public final class BenchMain {
             "vpn",
             "files",
             "import",
-            "migration");
+            "migration",
+            "volumes");
 
     /** Parts of benchmarks that can also run alone. */
     private static final List<String> PARTS =
@@ -64,7 +65,7 @@ public final class BenchMain {
     private static String peerOf(String benchmark) {
         return switch (benchmark) {
             case "migration" -> "QEMU";
-            case "peers" -> "peer";
+            case "peers", "volumes" -> "peer";
             case "balancer" -> "HAProxy";
             case "vpn" -> "Xray";
             default -> "etcd";
@@ -105,6 +106,7 @@ public final class BenchMain {
             case "files" -> new ConfigFilesBench(report).run();
             case "import" -> ImportBench.run(report);
             case "migration" -> new MigrationBench(report).run();
+            case "volumes" -> new VolumeBench(report).run();
             case "start" -> new StartBench(report).run();
             case "scale" -> {
                 WorkersBench.run(report);
