@@ -54,17 +54,16 @@ public final class BlockSync {
         out.flush();
         channel.awaitSuccess();
         MessageDigest checksum = Sha256Digests.newDigest();
-        byte[] block = new byte[DiskFiles.BLOCK_BYTES];
         byte[] theirs = new byte[WINDOW_BLOCKS * HASH_BYTES];
         long sent = 0;
-        try (FileChannel source = FileChannel.open(disk)) {
+        try (DiskReader source = new DiskReader(disk)) {
             for (long index = 0; index < blocks(bytes); index++) {
                 int slot = (int) (index % WINDOW_BLOCKS);
                 if (slot == 0) {
                     out.flush();
                     channel.in().readFully(theirs, 0, windowAt(index, bytes) * HASH_BYTES);
                 }
-                DiskFiles.read(source, index * DiskFiles.BLOCK_BYTES, block);
+                byte[] block = source.read(index);
                 byte[] hash = hash(block);
                 checksum.update(hash);
                 boolean same = Arrays.equals(hash, 0, HASH_BYTES, theirs, slot * HASH_BYTES, (slot + 1) * HASH_BYTES);
@@ -102,8 +101,9 @@ public final class BlockSync {
 
     /** Receives a disk in place, checks what it has written by reading it back, and syncs it. */
     public static void receive(Path disk, long bytes, TransferChannel channel) throws IOException {
-        try (FileChannel target = FileChannel.open(disk, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            receive(target, bytes, channel, (offset, block) -> {
+        try (DiskReader base = new DiskReader(disk);
+                FileChannel target = FileChannel.open(disk, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            receive(base, bytes, channel, (offset, block) -> {
                 DiskFiles.write(target, offset, block, bytes);
                 DiskFiles.read(target, offset, block);
                 return hash(block);
@@ -113,14 +113,13 @@ public final class BlockSync {
     }
 
     /** Compares with {@code base} and passes the blocks that differ to {@code sink}. */
-    static void receive(FileChannel base, long bytes, TransferChannel channel, BlockSink sink) throws IOException {
+    static void receive(DiskReader base, long bytes, TransferChannel channel, BlockSink sink) throws IOException {
         MessageDigest checksum = Sha256Digests.newDigest();
         byte[] block = new byte[DiskFiles.BLOCK_BYTES];
         for (long first = 0; first < blocks(bytes); first += WINDOW_BLOCKS) {
             byte[][] hashes = new byte[windowAt(first, bytes)][];
             for (int slot = 0; slot < hashes.length; slot++) {
-                DiskFiles.read(base, (first + slot) * DiskFiles.BLOCK_BYTES, block);
-                hashes[slot] = hash(block);
+                hashes[slot] = hash(base.read(first + slot));
                 channel.out().write(hashes[slot]);
             }
             channel.out().flush();

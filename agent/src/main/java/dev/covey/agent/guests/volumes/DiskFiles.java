@@ -57,18 +57,18 @@ public final class DiskFiles {
                 && Files.readString(flag).startsWith("1");
     }
 
-    /** Makes a disk equal to another, with zeros beyond that one's end. Writes only what differs. */
+    /**
+     * Makes a disk equal to another, with zeros beyond that one's end. Reads no holes, and writes only what differs.
+     */
     public static void copy(Path from, Path to) throws IOException {
-        try (FileChannel source = FileChannel.open(from);
-                FileChannel target = FileChannel.open(to, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            byte[] wanted = new byte[BLOCK_BYTES];
-            byte[] present = new byte[BLOCK_BYTES];
+        try (DiskReader source = new DiskReader(from);
+                DiskReader present = new DiskReader(to);
+                FileChannel target = FileChannel.open(to, StandardOpenOption.WRITE)) {
             long size = target.size();
-            for (long offset = 0; offset < size; offset += BLOCK_BYTES) {
-                read(source, offset, wanted);
-                read(target, offset, present);
-                if (!Arrays.equals(wanted, present)) {
-                    write(target, offset, wanted, size);
+            for (long index = 0; index * BLOCK_BYTES < size; index++) {
+                byte[] wanted = source.read(index);
+                if (!Arrays.equals(wanted, present.read(index))) {
+                    write(target, index * BLOCK_BYTES, wanted, size);
                 }
             }
             target.force(true);

@@ -8,7 +8,6 @@ import dev.covey.wire.v1.TransferRequest;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,7 +104,7 @@ public final class ReplicaReceiver {
 
     private void writeJournal(VolumeItem replica, TransferChannel channel) throws IOException {
         Path file = store.records(replica.getCopy()).incomingJournal();
-        try (FileChannel base = FileChannel.open(store.path(replica));
+        try (DiskReader base = new DiskReader(store.path(replica));
                 DataOutputStream journal = new DataOutputStream(Files.newOutputStream(file))) {
             BlockSync.receive(base, replica.getSize(), channel, (offset, block) -> {
                 journal.writeLong(offset);

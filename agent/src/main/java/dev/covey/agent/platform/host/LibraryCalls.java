@@ -22,21 +22,46 @@ final class LibraryCalls {
 
     private final MemorySegment state;
 
+    /** A function has failed, and has set {@code errno}. */
+    static final class CallException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final int errno;
+
+        CallException(String function, int errno) {
+            super("%s failed with error %d.".formatted(function, errno));
+            this.errno = errno;
+        }
+
+        int errno() {
+            return errno;
+        }
+    }
+
     LibraryCalls(Arena arena) {
         this.state = arena.allocate(Linker.Option.captureStateLayout());
     }
 
-    /** All these functions take integers and pointers in registers, and return a small integer. */
-    long call(String name, long... arguments) throws IOException {
+    /** Calls a function that takes integers and pointers in registers, and returns an {@code int}. */
+    long call(String name, long... arguments) throws CallException {
+        return invoke(name, ValueLayout.JAVA_INT, arguments);
+    }
+
+    /** The same for a function that returns a 64-bit number, such as an offset in a file. */
+    long callForLong(String name, long... arguments) throws CallException {
+        return invoke(name, ValueLayout.JAVA_LONG, arguments);
+    }
+
+    private long invoke(String name, ValueLayout returned, long... arguments) throws CallException {
         List<Object> all = Stream.concat(
                         Stream.<Object>of(state), Arrays.stream(arguments).boxed())
                 .toList();
         while (true) {
-            int result;
+            long result;
             try {
-                result = (int) FUNCTIONS
-                        .computeIfAbsent(name, _ -> function(name, arguments.length))
-                        .invokeWithArguments(all);
+                MethodHandle function =
+                        FUNCTIONS.computeIfAbsent(name, _ -> function(name, returned, arguments.length));
+                result = ((Number) function.invokeWithArguments(all)).longValue();
             } catch (Error | RuntimeException e) {
                 throw e;
             } catch (Throwable e) {
@@ -47,20 +72,20 @@ final class LibraryCalls {
                 return result;
             }
             if (errno != EINTR || name.equals("close")) {
-                throw new IOException("%s failed with error %d.".formatted(name, errno));
+                throw new CallException(name, errno);
             }
         }
     }
 
     // None of the functions retains a pointer.
     @SuppressWarnings("restricted")
-    private static MethodHandle function(String name, int arguments) {
+    private static MethodHandle function(String name, ValueLayout returned, int arguments) {
         Linker linker = Linker.nativeLinker();
         MemoryLayout[] layouts =
                 Collections.nCopies(arguments, ValueLayout.JAVA_LONG).toArray(MemoryLayout[]::new);
         return linker.downcallHandle(
                 linker.defaultLookup().findOrThrow(name),
-                FunctionDescriptor.of(ValueLayout.JAVA_INT, layouts),
+                FunctionDescriptor.of(returned, layouts),
                 Linker.Option.captureCallState("errno"));
     }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies disks over a real connection, and interrupts snapshots and rollbacks. */
 @Timeout(60)
@@ -113,10 +116,36 @@ final class BlockSyncTest {
         assertThat(Files.mismatch(source, target)).isEqualTo(-1);
     }
 
+    /** The bytes are still in the page cache, and some are beyond the range of an {@code int}. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, BLOCK - 1, BLOCK, 5L * BLOCK + 4096, 3L << 30, (5L << 30) + 7})
+    void aBlockWithOneWrittenByteIsNoHole(long offset) throws IOException {
+        Path disk = directory.resolve("sparse");
+        DiskFiles.extend(disk, (5L << 30) + 8);
+        try (FileChannel file = FileChannel.open(disk, StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.wrap(new byte[] {7}), offset);
+        }
+
+        try (DiskReader reader = new DiskReader(disk)) {
+            assertThat(reader.read(offset / BLOCK)[(int) (offset % BLOCK)]).isEqualTo((byte) 7);
+            assertThat(reader.read(1000)).as("a hole is not read").isSameAs(DiskFiles.ZEROS);
+        }
+    }
+
+    @Test
+    void aCopyClearsTheBlocksThatAreHolesInTheOriginal() throws IOException {
+        Path source = disk("source", 1, 2, 69);
+        Path target = disk("target", 0, 2, 40);
+
+        DiskFiles.copy(source, target);
+
+        assertThat(Files.mismatch(source, target)).isEqualTo(-1);
+    }
+
     @Test
     void aCorruptedBlockFailsTheChecksum() throws IOException {
         Path source = disk("source", 3);
-        try (FileChannel base = FileChannel.open(disk("target"))) {
+        try (DiskReader base = new DiskReader(disk("target"))) {
             Receiver faulty = channel ->
                     BlockSync.receive(base, BlockSync.acceptSize(channel, SIZE, SIZE), channel, (_, block) -> {
                         block[7]++;
