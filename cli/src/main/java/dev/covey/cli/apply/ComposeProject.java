@@ -65,7 +65,7 @@ final class ComposeProject {
         this.file = document.file();
         this.inventory = inventory;
         this.external = external;
-        ComposeVariables variables = new ComposeVariables(environment);
+        ComposeVariables variables = new ComposeVariables(environment, external::noteVariable);
         Path defaults = file.resolveSibling(".env");
         // Python projects often have a directory of this name.
         if (Files.isRegularFile(defaults)) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,10 +28,17 @@ final class ComposeVariables {
     private static final int MAX_DEPTH = 16;
 
     private final Map<String, String> values;
+    private final Consumer<String> onRead;
     private final Set<String> used = new HashSet<>();
 
     ComposeVariables(Map<String, String> values) {
+        this(values, _ -> {});
+    }
+
+    /** Tells {@code onRead} the name of each variable that is looked up. */
+    ComposeVariables(Map<String, String> values, Consumer<String> onRead) {
         this.values = new HashMap<>(values);
+        this.onRead = onRead;
     }
 
     /** Adds the variables of a file, such as {@code .env}. Those that are set already take precedence. */
@@ -39,6 +47,7 @@ final class ComposeVariables {
     }
 
     Optional<String> get(String name) {
+        onRead.accept(name);
         return Optional.ofNullable(values.get(name));
     }
 
@@ -49,7 +58,7 @@ final class ComposeVariables {
 
     /** Returns the variables of a file, whose values may refer to earlier ones. */
     Map<String, String> parse(Path file, String text) {
-        ComposeVariables known = new ComposeVariables(values);
+        ComposeVariables known = new ComposeVariables(values, onRead);
         Map<String, String> found = new LinkedHashMap<>();
         Matcher line = LINE.matcher(text);
         for (int at = 0; at < text.length(); at = line.end()) {

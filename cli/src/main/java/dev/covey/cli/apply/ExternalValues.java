@@ -9,6 +9,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,7 @@ final class ExternalValues {
 
     private final Map<String, String> environment;
     private final ProjectFiles files;
+    private final Set<String> namedVariables = new TreeSet<>();
     private final Set<String> read =
             new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
@@ -46,6 +48,28 @@ final class ExternalValues {
 
     ProjectFiles files() {
         return files;
+    }
+
+    /** Notes that a file has named a variable. */
+    void noteVariable(String name) {
+        if (environment.containsKey(name) && !name.startsWith("=")) {
+            namedVariables.add(CellFormatter.safe(name));
+        }
+    }
+
+    /** Notes the variables that a manifest's fields name, whether or not their values are needed yet. */
+    void noteVariables(JsonNode value) {
+        if (value instanceof POJONode holder
+                && holder.getPojo() instanceof Source source
+                && source.base().isEmpty()) {
+            noteVariable(source.name());
+        }
+        value.forEach(this::noteVariables);
+    }
+
+    /** Returns the variables of the user's environment that the files name. A cloned project can name any of them. */
+    List<String> namedVariables() {
+        return List.copyOf(namedVariables);
     }
 
     /** Returns how a generated manifest refers to a text that must stay out of plans and messages. */

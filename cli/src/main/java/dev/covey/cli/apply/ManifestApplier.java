@@ -64,6 +64,7 @@ public final class ManifestApplier {
                     .ifPresent(manifest -> add(manifests, manifest, errors));
         }
         errors.requireNone(output);
+        manifests.values().forEach(manifest -> external.noteVariables(manifest.fields()));
         this.changes = new ApplyPlanner(inventory, external, errors)
                 .plan(List.copyOf(manifests.values()), options.prune(), options.resend());
         errors.requireNone(output);
@@ -101,6 +102,7 @@ public final class ManifestApplier {
         if (!output.isMachineReadable()) {
             output.lines(ApplyReport.diff(changes));
             external.files().readOutside().forEach(file -> output.value("! Reads a file outside the project: " + file));
+            external.namedVariables().forEach(name -> output.value("! Reads the environment variable " + name));
         }
         List<ObjectNode> all = changes.stream()
                 .map(change -> ApplyReport.json(change, Optional.empty()))
@@ -235,6 +237,9 @@ public final class ManifestApplier {
         external.files()
                 .readOutside()
                 .forEach(file -> answer.withArrayProperty("outsideFiles").add(file));
+        external.namedVariables()
+                .forEach(
+                        name -> answer.withArrayProperty("environmentVariables").add(name));
         output.done(answer, ApplyReport.summary(counted, planned));
     }
 }

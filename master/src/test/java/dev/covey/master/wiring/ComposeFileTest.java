@@ -168,6 +168,23 @@ final class ComposeFileTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            services: {a: {image: a, environment: {THEME: "${PATH}"}}}
+            services: {a: {image: a, environment: [PATH]}}
+            services: {a: {image: a, env_file: variables}}
+            services: {a: {image: a, x-covey: {userData: {fromEnv: PATH}}}}
+            {services: {a: {image: a, secrets: [s]}}, secrets: {s: {environment: PATH}}}
+            {kind: secret, name: s, value: {fromEnv: PATH}}
+            """)
+    void thePlanNamesTheEnvironmentVariablesThatAProjectReads(String yaml, @TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("variables"), "THEME=$PATH\n");
+
+        assertThat(plan(directory, yaml).succeeded())
+                .containsOnlyOnce("Reads the environment variable")
+                .contains("Reads the environment variable PATH");
+    }
+
     @Test
     void aDirectoryNamedLikeTheVariablesIsIgnoredAndAPipeIsRefused(@TempDir Path directory) throws IOException {
         Files.createDirectory(directory.resolve(".env"));

@@ -23,8 +23,8 @@ public final class FeatureGuard {
     private FeatureGuard() {}
 
     /**
-     * Throws a conflict that names the first field, constant or kind which is too new. If the level's row is unreadable,
-     * the changes that need no level still pass. The repair of that row is one of them.
+     * Throws a conflict that names the first field, constant or kind which is too new. If the level's row is
+     * unreadable, the changes that need no level still pass. The repair of that row is one of them.
      */
     public static void check(StoreView view, List<RowMutation> changes) {
         if (FeatureLevel.isKnownToReach(view, FeatureLevel.latest().number())) {

@@ -1,12 +1,12 @@
 package dev.covey.master.platform.version;
 
-import dev.covey.runtime.store.UnreadableRowException;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.StoredAt;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.DatabaseVersion;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.UnreadableRowException;
 import java.util.Optional;
 
 /**
