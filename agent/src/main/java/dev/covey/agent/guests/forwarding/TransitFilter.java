@@ -14,27 +14,33 @@ import java.util.stream.Stream;
 
 /**
  * Keeps a worker from becoming a router for its neighbours. If Covey has turned forwarding on, the interfaces that the
- * machine had at that time forward only replies and published ports. Later ones, such as another engine's bridge, stay
- * open. A machine that forwarded already is its administrator's router, and only its guests are closed. Blocks.
+ * machine had at that time forward only replies and published ports. So do later network cards. Other later interfaces,
+ * such as another engine's bridge, stay open. A machine that forwarded already is its administrator's router, and only
+ * its guests are closed. Blocks.
  */
 final class TransitFilter {
-    /** Has the names of those interfaces. It ends with the boot, as the kernel's setting does. */
+    /** Has the names of those interfaces, or patterns. It ends with the boot, as the kernel's setting does. */
     private static final Path CLOSED = Path.of("/run/covey-forwarding");
 
     private static final KernelSettings.Setting OFF = KernelSettings.Setting.ipv4("ip_forward", "0");
+
+    /** How the kernel, systemd and ifupdown name cards, bonds and VLANs. A cloud can attach a card at any time. */
+    private static final List<String> CARD_PREFIXES = List.of("eth", "en", "wl", "ww", "ib", "bond", "vlan");
 
     private TransitFilter() {}
 
     /** Returns the chain for nftables. Call it before forwarding is turned on. */
     static String chain() throws IOException {
         if (OFF.actual().equals(OFF.value()) && !Files.exists(CLOSED)) {
-            DurableFiles.write(
-                    CLOSED,
-                    devices()
-                            .filter(TransitFilter::forwardsNothing)
-                            .map(NetworkDevice::name)
-                            .collect(Collectors.joining("\n")),
-                    "rw-r--r--");
+            List<String> open = devices()
+                    .filter(device -> !forwardsNothing(device))
+                    .map(NetworkDevice::name)
+                    .toList();
+            Stream<String> present = devices().map(NetworkDevice::name).filter(name -> !open.contains(name));
+            Stream<String> later = CARD_PREFIXES.stream()
+                    .filter(prefix -> open.stream().noneMatch(name -> name.startsWith(prefix)))
+                    .map(prefix -> prefix + "*");
+            DurableFiles.write(CLOSED, Stream.concat(present, later).collect(Collectors.joining("\n")), "rw-r--r--");
         }
         return """
             chain transit {
