@@ -14,6 +14,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -33,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param repository holds these images, tagged with the ids of their instances
  */
-public record ContainerRoots(DockerConnection access, String repository) {
+public record ContainerRoots(DockerConnection access, String repository, ContainerUsage usage) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ContainerRoots.class);
     private static final String BASE = "-base";
@@ -72,7 +73,9 @@ public record ContainerRoots(DockerConnection access, String repository) {
             SortedMap<String, Path> volumes = anonymousVolumes(docker.inspect(instance));
             List<String> anonymous = List.copyOf(volumes.keySet());
             try (TarArchiveOutputStream tar = createTar(file)) {
-                append(docker.container("GET", instance, "/export"), "", anonymous, _ -> {}, tar);
+                try (InputStream root = openRoot(instance)) {
+                    append(root, "", anonymous, _ -> {}, tar);
+                }
                 for (Map.Entry<String, Path> volume : volumes.entrySet()) {
                     String path = volume.getKey();
                     append(
@@ -88,6 +91,20 @@ public record ContainerRoots(DockerConnection access, String repository) {
             }
             return null;
         });
+    }
+
+    /**
+     * Opens a container's root directory as a tar file. Podman 4.3 first writes all of it to a temporary file, so this
+     * throws unless that fits. A sparse file can be far larger than the container's disk size.
+     */
+    InputStream openRoot(String instance) throws IOException {
+        Optional<Path> disk = access.storageDirectory();
+        if (disk.isPresent()) {
+            DiskReserve.require(disk.get(), usage.copiedRootBytes(instance));
+        }
+        return access.container("GET", instance, "/export")
+                .timeout(EngineRequest.COPY_TIMEOUT)
+                .open();
     }
 
     /** In an archive of a directory, Podman gives all files to the container's user. */

@@ -67,8 +67,7 @@ record ContainerSnapshot(ContainerRoots roots, String instance, List<String> com
                 IdentityFiles.isRemoved(name) || volumes.stream().anyMatch(volume -> name.startsWith(volume + "/"));
         boolean hostKeys = false;
         boolean keygen = false;
-        EngineRequest export = docker.container("GET", instance, "/export").timeout(EngineRequest.COPY_TIMEOUT);
-        try (TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(export.open()));
+        try (TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(roots.openRoot(instance)));
                 TarArchiveOutputStream to = ContainerRoots.createTar(file)) {
             for (TarArchiveEntry entry = from.getNextEntry(); entry != null; entry = from.getNextEntry()) {
                 String name = ContainerRoots.plain(entry.getName());

@@ -6,6 +6,7 @@ import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.runtime.process.TimeLimit;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,8 @@ import tools.jackson.databind.JsonNode;
 /** Measures what a node's containers take of the worker's disk. Thread-safe; blocks. */
 public final class ContainerUsage implements DiskPressureGuard.Containers {
     private static final int BLOCK_BYTES = 512;
+    private static final int EXIT_POLLS = 250;
+    private static final Duration EXIT_POLL_INTERVAL = Duration.ofMillis(20);
 
     private final String node;
     private final DockerConnection access;
@@ -92,17 +95,47 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
         });
     }
 
-    private DiskPressureGuard.Amount measure(String instance, JsonNode container) throws IOException {
-        long pid = container.at("/State/Pid").asLong(0);
+    /** Returns the bytes that a copy of a container's files takes, its image's {@code VOLUME}s included. */
+    long copiedBytes(String instance) throws InstanceException {
+        return access.call(
+                "to measure the container's files", docker -> apparentBytes(paths(instance, docker.inspect(instance))));
+    }
+
+    /** Returns the bytes that a copy of what a container has added to its root directory takes. */
+    long copiedRootBytes(String instance) throws IOException {
+        return apparentBytes(List.of(root(access.inspect(instance))));
+    }
+
+    /** A copy fills the holes of sparse files. Their sum can exceed 64 bits, and du then prints a word. */
+    private long apparentBytes(List<String> paths) throws IOException {
+        String script = """
+                du -scx --apparent-size -B1M "$@" 2>/dev/null |
+                    awk 'END { print ($1 ~ /^[0-9]*$/ && $1 < 1e9 ? $1 : "1000000000") }'
+                """;
+        return number(script, paths.stream()) << 20;
+    }
+
+    private static String root(JsonNode container) {
+        return upperDirectory(container)
+                .orElse("/proc/%d/root/".formatted(container.at("/State/Pid").asLong(0)));
+    }
+
+    private List<String> paths(String instance, JsonNode container) throws IOException {
         List<String> paths = new ArrayList<>(runtimeFiles(container));
         if (disks.confines(instance)) {
             disks.directories(instance).forEach(path -> paths.add(path.toString()));
         } else {
-            paths.add(upperDirectory(container).orElse("/proc/%d/root/".formatted(pid)));
+            paths.add(root(container));
         }
         ContainerRoots.anonymousVolumes(container).values().stream()
                 .filter(data -> !Files.isSymbolicLink(data.resolveSibling("")))
                 .forEach(data -> paths.add(data.toString()));
+        return paths;
+    }
+
+    private DiskPressureGuard.Amount measure(String instance, JsonNode container) throws IOException {
+        long pid = container.at("/State/Pid").asLong(0);
+        List<String> paths = paths(instance, container);
         long deleted = pid == 0 || disks.confines(instance)
                 ? 0
                 : deletedBytes(container.required("Id").asString());
@@ -146,16 +179,17 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
         return number("du -scx \"$@\" 2>/dev/null | tail -n 1", Stream.concat(Stream.of(unit), paths.stream()));
     }
 
-    /** A deleted file keeps its blocks for as long as it is open. */
+    /** A deleted file keeps its blocks for as long as it is open or mapped. Shared memory looks like such a file. */
     private long deletedBytes(String container) throws IOException {
         List<String> threads = new ControlGroups(Path.of("/sys/fs/cgroup")).threads(container);
         String script = """
-                find -L "$@" -maxdepth 1 -type f -links 0 -printf '%i %b\\n' 2>/dev/null |
-                    awk '!seen[$1]++ { sum += $2 } END { printf "%.0f", sum }'
+                for thread; do echo "/proc/$thread/fd" "/proc/$thread/map_files"; done |
+                    xargs -r sh -c 'find -L "$@" -maxdepth 1 -type f -links 0 -printf "%D:%i %p\\n"' sh 2>/dev/null |
+                    awk '!seen[$1]++ { print $2 }' | xargs -r stat -f -c '%T %n' 2>/dev/null |
+                    awk '$1 != "tmpfs" && $1 != "hugetlbfs" { print $NF }' | xargs -r stat -L -c %b 2>/dev/null |
+                    awk '{ sum += $1 } END { printf "%.0f", sum }'
                 """;
-        return threads.isEmpty()
-                ? 0
-                : BLOCK_BYTES * number(script, threads.stream().map("/proc/%s/fd"::formatted));
+        return BLOCK_BYTES * number(script, threads.stream());
     }
 
     private long number(String script, Stream<String> arguments) throws IOException {
@@ -166,14 +200,51 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
                 1)[0];
     }
 
-    /** The engine may need disk space to stop a container, so this sends the signal itself. */
+    /**
+     * The engine may need disk space to stop a container, so this sends the signal itself. It waits for the end,
+     * because only that frees the space of deleted files.
+     */
     @Override
     public void kill(String instance) throws InstanceException {
+        Optional<ProcessHandle> first = firstProcess(instance);
+        first.ifPresent(ProcessHandle::destroyForcibly);
+        for (int polls = 0;
+                polls < EXIT_POLLS && first.filter(ProcessHandle::isAlive).isPresent();
+                polls++) {
+            TaskRunner.pause(EXIT_POLL_INTERVAL);
+        }
+    }
+
+    /** Podman's monitor names its container, so an engine that hangs need not be asked. */
+    private Optional<ProcessHandle> firstProcess(String instance) throws InstanceException {
+        Optional<ProcessHandle> monitored = ProcessHandle.allProcesses()
+                .filter(process -> isMonitorOf(process, DockerConnection.name(instance)))
+                .flatMap(ProcessHandle::children)
+                .filter(child -> !isOnHost(child))
+                .findFirst();
+        if (monitored.isPresent()) {
+            return monitored;
+        }
         long pid = access.call(
                 "to inspect the container",
                 docker -> docker.inspect(instance).at("/State/Pid").asLong(0));
-        if (pid > 1) {
-            ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
+        return pid > 1 ? ProcessHandle.of(pid) : Optional.empty();
+    }
+
+    /** A command in a container has a monitor too, and a container's process can pose as one. */
+    private static boolean isMonitorOf(ProcessHandle process, String container) {
+        String command = KernelFiles.read(Path.of("/proc/" + process.pid() + "/cmdline"), 16 << 10);
+        return command.matches("(?s)[^\0]*conmon\0.*")
+                && command.contains("\0-n\0" + container + "\0")
+                && !command.contains("\0--exec-process-spec")
+                && isOnHost(process);
+    }
+
+    private static boolean isOnHost(ProcessHandle process) {
+        try {
+            return Files.isSameFile(Path.of("/proc/" + process.pid() + "/ns/pid"), Path.of("/proc/self/ns/pid"));
+        } catch (IOException e) {
+            return false;
         }
     }
 }

@@ -172,10 +172,13 @@ final class DockerConnection {
         Optional<Path> disk = storageDirectory();
         if (disk.isPresent()) {
             long bytes = 0;
+            long inodes = 0;
             for (RootArchive.ImageLayer layer : image.layers()) {
-                bytes += layer.bytes()
-                        + UnpackedSize.of(layer, disk.get().toFile().getUsableSpace());
+                var unpacked = UnpackedSize.of(layer, disk.get().toFile().getUsableSpace());
+                bytes += layer.bytes() + unpacked.bytes();
+                inodes += unpacked.inodes();
                 DiskReserve.require(disk.get(), bytes);
+                InodeReserve.require(disk.get(), inodes);
             }
         }
         try (InputStream archive = image.open()) {

@@ -1,6 +1,5 @@
 package dev.covey.agent.guests.docker;
 
-import dev.covey.agent.guests.instances.DiskPressureGuard;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
@@ -146,7 +145,7 @@ public final class DockerEngine implements InstanceEngine {
         this.forwardsKeeper = host.keeper();
         this.profile = new AppArmorProfile(programs);
         this.profileKeeper = host.keeper();
-        this.roots = new ContainerRoots(access, repository + "-root");
+        this.roots = new ContainerRoots(access, repository + "-root", usage());
         this.images = new ImageLoader(access, repository);
         this.pulls = new RegistryPulls(access);
     }
@@ -380,10 +379,7 @@ public final class DockerEngine implements InstanceEngine {
 
     /** A rebuild has three more copies of the files at once: the archive, the engine's copy of it, and the image. */
     void requireRoomToRebuild(String instance) throws InstanceException {
-        long bytes = 3
-                * usage().measure(instance::equals).values().stream()
-                        .mapToLong(DiskPressureGuard.Amount::bytes)
-                        .sum();
+        long bytes = 3 * usage().copiedBytes(instance);
         if (!DiskReserve.hasRoom(storage.directory(), bytes)) {
             throw new InstanceException(
                     "New settings need a copy of the container's files, and its worker lacks the %d MB for that. Free space there, or undo the change."
@@ -472,7 +468,7 @@ public final class DockerEngine implements InstanceEngine {
             try {
                 var _ = loadProfile(docker);
                 disks.prepareStart(instance);
-                new VolumeFiller(docker, storage.mounts(), declared, programs)
+                new VolumeFiller(roots, storage.mounts(), declared, programs)
                         .fill(
                                 instance,
                                 scratch(instance.getId(), ScratchFile.OLD_VOLUME),

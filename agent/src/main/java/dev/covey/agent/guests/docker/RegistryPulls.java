@@ -77,18 +77,21 @@ final class RegistryPulls {
         }
         Optional<Path> disk = access.storageDirectory();
         AtomicBoolean full = new AtomicBoolean();
+        AtomicBoolean lacksInodes = new AtomicBoolean();
         try {
             pull.timeout(EngineRequest.COPY_TIMEOUT)
                     .cancelWhen(() -> {
                         full.compareAndSet(false, disk.isPresent() && !DiskReserve.hasRoom(disk.get(), 0));
-                        return full.get();
+                        lacksInodes.compareAndSet(false, disk.isPresent() && !InodeReserve.hasRoom(disk.get(), 0));
+                        return full.get() || lacksInodes.get();
                     })
                     .progress(_ -> {});
         } catch (IOException e) {
             if (full.get()
+                    || lacksInodes.get()
                     || (disk.isPresent() && String.valueOf(e.getMessage()).contains("no space left"))) {
                 stopUnpacking();
-                throw DiskReserve.exceeded(disk.orElseThrow());
+                throw lacksInodes.get() ? InodeReserve.exceeded() : DiskReserve.exceeded(disk.orElseThrow());
             }
             throw e;
         }

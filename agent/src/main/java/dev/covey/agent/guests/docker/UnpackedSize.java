@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.instances.DiskPressureGuard.Amount;
 import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.process.RunningProgram;
 import dev.covey.runtime.process.TimeLimit;
@@ -10,6 +11,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
@@ -27,8 +29,8 @@ final class UnpackedSize {
 
     private UnpackedSize() {}
 
-    /** Returns the bytes, and stops counting above a limit. Throws if it cannot read the layer. */
-    static long of(RootArchive.ImageLayer layer, long limit) throws IOException {
+    /** Returns the bytes and inodes, and stops counting above a limit of bytes. Throws if it cannot read the layer. */
+    static Amount of(RootArchive.ImageLayer layer, long limit) throws IOException {
         try (InputStream raw = new BufferedInputStream(layer.content().open())) {
             raw.mark(SIGNATURE_BYTES);
             byte[] start = raw.readNBytes(SIGNATURE_BYTES);
@@ -46,18 +48,18 @@ final class UnpackedSize {
         }
     }
 
-    private static long through(String program, InputStream compressed, long limit) throws IOException {
+    private static Amount through(String program, InputStream compressed, long limit) throws IOException {
         try (RunningProgram decoder = ExternalProgram.of(program, "-dc", "--memory=256MiB")
                         .errorsTo(Redirect.DISCARD)
                         .start(STALLED);
                 TaskRunner feeder = new TaskRunner("layer-input")) {
             feeder.executeHeavy(() -> feed(compressed, decoder));
-            long bytes = ofTar(decoder.output(), limit);
-            if (bytes <= limit && decoder.awaitExit() != 0) {
+            Amount size = ofTar(decoder.output(), limit);
+            if (size.bytes() <= limit && decoder.awaitExit() != 0) {
                 throw new IOException(
                         "a layer is damaged, or this worker lacks the program '%s' to read it".formatted(program));
             }
-            return bytes;
+            return size;
         }
     }
 
@@ -70,16 +72,33 @@ final class UnpackedSize {
     }
 
     /** Engines write out sparse files, and they store what follows the archive's end while they unpack it. */
-    private static long ofTar(InputStream content, long limit) throws IOException {
+    private static Amount ofTar(InputStream content, long limit) throws IOException {
         long sum = 0;
+        long inodes = 0;
+        String previous = "";
         TarArchiveInputStream tar = new TarArchiveInputStream(content);
         for (var entry = tar.getNextEntry(); entry != null; entry = sum > limit ? null : tar.getNextEntry()) {
             sum += Math.clamp(entry.getRealSize(), 0, limit) + FILE_OVERHEAD;
+            // The engine also creates the directories of a path that the archive leaves out.
+            inodes += 1 + newDirectories(previous, entry.getName());
+            previous = entry.getName();
         }
         byte[] rest = new byte[64 << 10];
         for (int count = 0; count >= 0 && sum <= limit; count = content.read(rest)) {
             sum += count;
         }
-        return sum;
+        return new Amount(sum, inodes);
+    }
+
+    /** Returns how many directories of a path are not in the path before it. */
+    private static long newDirectories(String previous, String path) {
+        int differs = Arrays.mismatch(previous.toCharArray(), path.toCharArray());
+        return differs < 0
+                ? 0
+                : path.chars()
+                        .limit(Math.max(0, path.length() - 1))
+                        .skip(differs)
+                        .filter(letter -> letter == '/')
+                        .count();
     }
 }

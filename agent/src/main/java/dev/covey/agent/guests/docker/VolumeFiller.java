@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gives a container's new volumes the files that they would otherwise hide, as Docker does. Blocks. */
-record VolumeFiller(DockerConnection docker, VolumeMounts mounts, DeclaredVolumes declared, HostPrograms programs) {
+record VolumeFiller(ContainerRoots roots, VolumeMounts mounts, DeclaredVolumes declared, HostPrograms programs) {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeFiller.class);
 
     /** The agent's service may not set these (RestrictSUIDSGID). */
@@ -48,11 +48,7 @@ record VolumeFiller(DockerConnection docker, VolumeMounts mounts, DeclaredVolume
             programs.forStorage()
                     .output("tar", "--numeric-owner", "-C", earlier.get().source(), "-cf", complete.toString(), ".");
         }
-        try (InputStream files = earlier.isPresent()
-                        ? Files.newInputStream(complete)
-                        : docker.container("GET", instance, "/export")
-                                .timeout(EngineRequest.COPY_TIMEOUT)
-                                .open();
+        try (InputStream files = earlier.isPresent() ? Files.newInputStream(complete) : roots.openRoot(instance);
                 TarArchiveOutputStream to = ContainerRoots.createTar(part)) {
             return copyDirectory(
                     files,

@@ -35,8 +35,19 @@ final class UnpackedSizeTest {
         var layer = RootArchive.ImageLayer.of(directory.resolve("layer"));
 
         assertThat(layer.bytes()).isLessThan(100_000);
-        assertThat(UnpackedSize.of(layer, 1 << 30)).isBetween(TEN_MIB, TEN_MIB + 20_000);
-        assertThat(UnpackedSize.of(layer, 1 << 20)).isBetween((1L << 20) + 1, 2L << 20);
+        assertThat(UnpackedSize.of(layer, 1 << 30).bytes()).isBetween(TEN_MIB, TEN_MIB + 20_000);
+        assertThat(UnpackedSize.of(layer, 1 << 20).bytes()).isBetween((1L << 20) + 1, 2L << 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "a/b/c/x a/b/c/y a/d/z"})
+    void everyFileAndDirectoryTakesAnInodeAlsoIfTheLayerLeavesItOut(String packed, @TempDir Path directory)
+            throws IOException {
+        String script = "cd $0; mkdir -p a/b/c a/d; touch a/b/c/x a/b/c/y a/d/z; tar -cf layer " + packed;
+        HostPrograms.system().output("sh", "-ec", script, directory.toString());
+        var layer = RootArchive.ImageLayer.of(directory.resolve("layer"));
+
+        assertThat(UnpackedSize.of(layer, 1 << 30).inodes()).isEqualTo(7);
     }
 
     @Test

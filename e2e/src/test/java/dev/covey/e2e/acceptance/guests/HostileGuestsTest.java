@@ -76,6 +76,35 @@ final class HostileGuestsTest {
             ip -n lan route add default via 192.168.5.1
             """;
 
+    private static final String LATER_CARD = """
+            set -e
+            ip netns add later
+            ip link add ens7 up type veth peer eth0 netns later
+            ip address add 192.168.6.1/24 dev ens7
+            ip -n later link set eth0 up
+            ip -n later address add 192.168.6.2/24 dev eth0
+            ip -n later route add default via 192.168.6.1
+            """;
+
+    /** It takes the disk with files that only its mappings keep. */
+    private static final String HIDER = """
+            set -e
+            gcc -static -x c -o /root/image/hider - <<'END'
+            #define _GNU_SOURCE
+            #include <fcntl.h>
+            #include <sys/mman.h>
+            #include <unistd.h>
+            int main() {
+                int file = open("/x", O_RDWR | O_CREAT, 0600);
+                unlink("/x");
+                mmap(0, 4096, PROT_READ, MAP_SHARED, file, 0);
+                for (long at = 0; fallocate(file, 0, at, 1 << 26) == 0; at += 1 << 26) {}
+                close(file);
+                sleep(100);
+            }
+            END
+            """;
+
     record Hosts(TestMachines machines, LabHost server, LabHost neighbour) {}
 
     @RegisterExtension
@@ -94,7 +123,7 @@ final class HostileGuestsTest {
         machines.covey(server, "create lab --service --node-name server");
         PodmanSetup.image(server, "/root/web.tar");
         PodmanSetup.registry(server, "/root/web.tar", "secret");
-        server.run(BOUND, IMAGES);
+        server.run(BOUND, HIDER + IMAGES);
         machines.covey(server, "secret create registry --user ci --from-file - <<<secret");
         machines.covey(server, "image pull tools localhost:5000/tools --login registry");
         machines.covey(server, "instance create box --image tools --memory 64M --disk 100MB --port 8080:80" + IDLE);
@@ -151,7 +180,11 @@ final class HostileGuestsTest {
     void aFullDiskIsNamedSurvivesARestartAndGrowsInUse() {
         inside("box", "echo kept >/kept; echo row >/data/row; cat /dev/zero >/data/x");
         until("the node warns", () -> machines.tried(server, "nodes").contains("'box' has filled its disk"));
-        assertThat(covey("node block box")).contains("Blocked");
+        String engine =
+                server.run("pgrep -f 'podman.* system servic[e]' | xargs").strip();
+        server.run("kill -STOP " + engine);
+        assertThat(covey("node block box")).as("while the engine hangs").contains("Blocked");
+        server.run("kill -CONT " + engine);
         awaitState("box", "has blocked it");
         covey("instance restart box");
         awaitState("box", "Running");
@@ -161,6 +194,16 @@ final class HostileGuestsTest {
                 "it has room",
                 () -> inside("box", "/usr/bin/fallocate -l 250M /x && busybox rm /x /data/x")
                         .isEmpty());
+    }
+
+    @ParameterizedTest
+    @Order(2)
+    @ValueSource(strings = {"instance snapshot box copy", "instance clone box copy"})
+    void aSparseFileIsNotCopiedOutOfItsDisk(String command) {
+        inside("box", "busybox truncate -s 1000G /sparse");
+
+        assertThat(machines.tried(server, command)).contains("stay free for the node itself");
+        inside("box", "busybox rm /sparse");
     }
 
     @Test
@@ -176,6 +219,13 @@ final class HostileGuestsTest {
                     .as(hidden)
                     .isOne();
         }
+
+        server.run(LATER_CARD);
+        server.run("ip netns exec later ping -c1 192.168.6.1");
+        assertThat(server.exitOf(BOUND, "ip netns exec later ping -c1 -W1 192.168.5.2"))
+                .as("through a card that was added later")
+                .isOne();
+        server.run("ip link delete ens7; ip netns delete later");
     }
 
     @Test
@@ -214,6 +264,7 @@ final class HostileGuestsTest {
     @Order(6)
     @CsvSource(delimiter = '|', textBlock = """
             disk space | : >/x; /usr/bin/fallocate -n -l 30G /x
+            disk space | /hider
             inodes     | i=0; while :; do i=$((i + 1)); : >/data/$i; done
             """)
     void aContainerWithoutADiskSizeIsStoppedAndTheDatabaseGoesOn(String resource, String attack) {
@@ -274,7 +325,7 @@ final class HostileGuestsTest {
         for (String warning : List.of("'box' cannot grow", "'huge' is not reserved")) {
             until(warning, () -> covey("node show server").contains(warning));
         }
-        inside("huge", "/usr/bin/fallocate -l 60M /x");
+        inside("huge", "busybox truncate -s 60M /x");
         assertThat(machines.tried(server, "instance update huge --env A=1 --restart now"))
                 .contains("its worker lacks the");
         assertThat(inside("huge", "busybox rm /x && echo runs")).isEqualTo("runs\n");
