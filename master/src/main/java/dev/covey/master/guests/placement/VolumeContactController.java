@@ -92,7 +92,9 @@ public final class VolumeContactController implements Controller {
         StoreView view = context.untrackedView();
         String node = volume.location().node();
         Optional<Long> replicaStart = volume.replicaReport(view).flatMap(ObservedVolume::recentStart);
-        Optional<Duration> silence = liveness.lastHeard(node).map(heard -> Duration.ofNanos(context.nanos() - heard));
+        // Fencing counts only these contacts. A late worker's first message must not end the wait for it.
+        Optional<Duration> silence =
+                liveness.lastTwoWayContact(node).map(heard -> Duration.ofNanos(context.nanos() - heard));
         Optional<VolumeContact> old = VolumeContact.of(view, volume);
         boolean current = old.filter(contact -> contact.replicaStart().equals(replicaStart)
                         && Duration.between(contact.heardAt(), context.time())
