@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +71,12 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
     /** Writes a container's files as a tar file, without those in Covey's volumes. */
     public void export(String instance, Path file) throws InstanceException {
         access.call("to save the container's files", docker -> {
-            SortedMap<String, Path> volumes = anonymousVolumes(docker.inspect(instance));
+            JsonNode container = docker.inspect(instance);
+            SortedMap<String, Path> volumes = new TreeMap<>(anonymousVolumes(container));
+            if (DeclaredVolumes.hasNeverRun(container)) {
+                // Podman fills a volume at the first start. Until then, its files are in the root.
+                volumes.values().removeIf(data -> Arrays.equals(data.toFile().list(), new String[0]));
+            }
             List<String> anonymous = List.copyOf(volumes.keySet());
             try (TarArchiveOutputStream tar = createTar(file)) {
                 try (InputStream root = openRoot(instance)) {

@@ -46,12 +46,15 @@ record DeclaredVolumes(Path directory) {
                         mount.path("Source").asString("")))
                 .toList();
         if (all.addAll(mounted)) {
-            if (docker.isPodman()
-                    && container.at("/State/StartedAt").asString("").startsWith("0001")) {
+            if (docker.isPodman() && hasNeverRun(container)) {
                 fill(docker, instance);
             }
             SecretFile.writeJson(file(instance), all.toArray(EngineVolume[]::new));
         }
+    }
+
+    static boolean hasNeverRun(JsonNode container) {
+        return container.at("/State/StartedAt").asString("").startsWith("0001");
     }
 
     /** After a migration the data is in the container's image, and Podman copies it only when it prepares a start. */

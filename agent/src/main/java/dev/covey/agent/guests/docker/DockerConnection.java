@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.blob.DiskReserve;
 import java.io.IOException;
@@ -167,7 +168,10 @@ final class DockerConnection {
         return Optional.of(storage).filter(Files::isDirectory);
     }
 
-    /** Loads and tags an image, unless it would enter the disk's reserve. The engine copies it before it unpacks it. */
+    /**
+     * Loads and tags an image, unless it would enter the disk's reserve. The engine copies it before it unpacks it.
+     * Only one thread may load each tag.
+     */
     void load(RootArchive image, String repository, String tag) throws IOException {
         Optional<Path> disk = storageDirectory();
         if (disk.isPresent()) {
@@ -181,12 +185,30 @@ final class DockerConnection {
                 InodeReserve.require(disk.get(), inodes);
             }
         }
-        try (InputStream archive = image.open()) {
-            load(archive, repository, tag);
+        // Engines do not sync what they unpack. An image that a power cut has damaged must never have its final name.
+        String unsynced = "%s-unsynced:%s".formatted(repository, tag);
+        if (imageId(unsynced).isPresent()) {
+            removeImage(unsynced);
+        }
+        try (InputStream archive = new RootArchive(image.layers(), unsynced, image.settings()).open()) {
+            String loaded = load(archive);
+            syncStorage();
+            tag(loaded, repository, tag);
+        }
+        removeImage(unsynced);
+    }
+
+    /** Makes the engine's images and containers survive a power cut, if this process can open their directory. */
+    void syncStorage() throws IOException {
+        Optional<Path> disk = storageDirectory().filter(Files::isReadable);
+        if (disk.isPresent()) {
+            HostPrograms.system()
+                    .forStorage()
+                    .output("sync", "--file-system", disk.get().toString());
         }
     }
 
-    private void load(InputStream archive, String repository, String tag) throws IOException {
+    private String load(InputStream archive) throws IOException {
         List<String> images = new CopyOnWriteArrayList<>();
         request("POST", "/images/load")
                 .tar(archive)
@@ -197,7 +219,7 @@ final class DockerConnection {
         if (images.isEmpty()) {
             throw new IOException("the archive contains no image");
         }
-        tag(images.getLast(), repository, tag);
+        return images.getLast();
     }
 
     private void tag(String image, String repository, String tag) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,9 @@ final class ImageLoader {
 
     /** The images that the engine has refused without some layers, as Docker's containerd store may. */
     private final Set<String> needAllLayers = ConcurrentHashMap.newKeySet();
+
+    /** A lock for each image, by its digest. Instances that start together often need the same one. */
+    private final Map<String, Object> importing = new ConcurrentHashMap<>();
 
     ImageLoader(DockerConnection access, String repository) {
         this.access = access;
@@ -116,11 +120,16 @@ final class ImageLoader {
     }
 
     private void load(RootArchive image, String digest) throws IOException {
-        access.load(image, repository, digest);
+        synchronized (importing.computeIfAbsent(digest, _ -> new Object())) {
+            if (access.imageId(name(digest)).isEmpty()) {
+                access.load(image, repository, digest);
+            }
+        }
     }
 
     /** Deletes this node's other images, except those that are in use. */
     void keepOnly(Set<String> digests) throws InstanceException {
+        importing.keySet().retainAll(digests);
         access.call("to delete images", _ -> {
             for (String tag : access.imageNames().keySet()) {
                 if (tag.startsWith(name("")) && !digests.contains(tag.substring(name("").length()))) {
