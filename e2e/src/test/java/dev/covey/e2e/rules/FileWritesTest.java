@@ -19,11 +19,11 @@ final class FileWritesTest {
             "it is the helper",
             "DurableFiles",
             "appends to a log or writes blocks in place, and syncs them",
-            "RecordLog DiskFiles BlockSync VolumeRecords ArchiveFormat ConnectionLog",
+            "RecordLog DiskFiles DiskWriter BlockSync VolumeRecords ArchiveFormat ConnectionLog",
             "fills a temporary file, which DurableFiles then moves or copies",
             """
                     BlobStore ImageDownloadJob SignedReleases FileDownload DirectoryBackend
-                    ReplicaReceiver BackupArchive BackupJob S3BucketTarget
+                    DifferenceEncoder BackupArchive BackupJob S3BucketTarget
                     """,
             "scratch files, which nothing reads after a restart",
             """
@@ -31,7 +31,7 @@ final class FileWritesTest {
                     ArrivingContainer ContainerFiles ContainerSnapshot RootSender
                     ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory
-                    HostMonitor ConfinedDisk IdentityEraser
+                    HostMonitor ConfinedDisk IdentityEraser OutgoingUpdate
                     DiskWatchdog SqliteReader ImportProcess IsolatedReader LocalWorkloads DiskReserve
                     """,
             "sockets, locks, logs and other files that end with a process",

@@ -27,7 +27,6 @@ import dev.covey.agent.platform.usage.HostUsageMonitor;
 import dev.covey.master.vpn.listeners.SubscriptionAssigner;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.node.context.CloseStack;
 import dev.covey.node.context.MasterLinks;
 import dev.covey.node.context.NodeContext;
 import dev.covey.node.directory.NodeFile;
@@ -35,6 +34,7 @@ import dev.covey.node.health.HealthServer;
 import dev.covey.node.health.NodeHealth;
 import dev.covey.node.program.BuildVersion;
 import dev.covey.node.upgrade.UpgradeOrderHandler;
+import dev.covey.runtime.task.CloseStack;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
@@ -52,6 +52,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -242,7 +243,10 @@ public final class AgentComponent implements AutoCloseable {
                     return 0;
                 },
                 NodeRequest.TaskCase.INSTALL_PACKAGES,
-                new PackageTask(machine.programs(), this::lookForPrograms));
+                new PackageTask(machine.programs(), this::lookForPrograms),
+                NodeRequest.TaskCase.SHUT_DOWN,
+                new ShutdownTask(
+                        machine.programs(), context.tasks(), () -> stopWorkloads(PlannedDeparture::ofCluster)));
         var handler = new NodeRequestHandler(
                 type -> Optional.ofNullable(own.get(type)).or(() -> products.task(type)), context.tasks());
         return new UpgradeOrderHandler(context.directory(), context.clock(), context.tasks(), handler);
@@ -304,12 +308,25 @@ public final class AgentComponent implements AutoCloseable {
     /** Announces that this node is about to stop, with or without its machine. Blocks. */
     public void depart(boolean withMachine) {
         if (withMachine) {
-            products.started().forEach(AgentProduct::beginShutdown);
+            stopWorkloads(PlannedDeparture::ofMachine);
+        } else {
+            follow(newDeparture().ofAgent(daemonsStop));
         }
-        var departure = new PlannedDeparture(report, () -> connector.status().live(), () -> leases().isNeeded());
-        PlannedDeparture planned = withMachine
-                ? departure.ofMachine(() -> products.started().forEach(AgentProduct::shutDown))
-                : departure.ofAgent(daemonsStop);
+    }
+
+    /** After a shutdown of the cluster, that of the machine has nothing left to do. */
+    private synchronized void stopWorkloads(BiFunction<PlannedDeparture, Runnable, PlannedDeparture> kind) {
+        if (!report.isMachineStopping()) {
+            products.started().forEach(AgentProduct::beginShutdown);
+            follow(kind.apply(newDeparture(), () -> products.started().forEach(AgentProduct::shutDown)));
+        }
+    }
+
+    private PlannedDeparture newDeparture() {
+        return new PlannedDeparture(report, () -> connector.status().live(), () -> leases().isNeeded());
+    }
+
+    private void follow(PlannedDeparture planned) {
         while (!planned.advance(context.clock()::nanos)) {
             TaskRunner.pause(Duration.ofMillis(20));
         }

@@ -38,6 +38,7 @@ import dev.covey.agent.guests.qemu.MachineOperations;
 import dev.covey.agent.guests.transfer.TransferClient;
 import dev.covey.agent.guests.transfer.TransferServer;
 import dev.covey.agent.guests.volumes.PoolMonitor;
+import dev.covey.agent.guests.volumes.PoolMountOrder;
 import dev.covey.agent.guests.volumes.RecentStart;
 import dev.covey.agent.guests.volumes.ReplicaReceiver;
 import dev.covey.agent.guests.volumes.RootDiskExporter;
@@ -62,7 +63,6 @@ import dev.covey.agent.platform.session.LeaseRenewal;
 import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.model.cluster.nodes.NodePorts;
-import dev.covey.node.context.CloseStack;
 import dev.covey.node.context.NodeContext;
 import dev.covey.node.context.NodeImageStore;
 import dev.covey.pki.tls.ExpectedPeer;
@@ -71,6 +71,7 @@ import dev.covey.pki.tls.MemberTrustManager;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
+import dev.covey.runtime.task.CloseStack;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Capacity;
@@ -225,6 +226,7 @@ public final class GuestComponent implements AgentProduct {
                         marks,
                         exits.runs(),
                         engines.volumes(),
+                        replicator,
                         transfers,
                         context.tasks(),
                         this::wake));
@@ -278,19 +280,18 @@ public final class GuestComponent implements AgentProduct {
                 new AssignmentHistory(memory("volumes")),
                 new UnassignedGrace(connected),
                 context.tasks()::executeHeavy);
-        volumes.onChange(this::wake);
+        StepLoop pools = loop("pools", new PoolMonitor(desired, engines.volumes(), report));
+        volumes.onChange(() -> {
+            pools.wake();
+            wake();
+        });
         reconcilers.add(loop("volumes", volumes));
         reconcilers.add(loop("transfers", stack.add(transferServer(ranges))));
         desired.onChange(this::wake);
         restarts.onRequested(this::wake);
         context.images().onSettled(this::wake);
         reconcilers.forEach(StepLoop::start);
-        Stream.of(
-                        filter,
-                        loop("gauge", sampler),
-                        loop("disks", disks),
-                        loop("pools", new PoolMonitor(desired, engines.volumes(), report)),
-                        loop("instance-logs", engines.logs()))
+        Stream.of(filter, loop("gauge", sampler), loop("disks", disks), pools, loop("instance-logs", engines.logs()))
                 .forEach(StepLoop::start);
     }
 
@@ -300,6 +301,7 @@ public final class GuestComponent implements AgentProduct {
                 loop(
                         "disk-pressure",
                         new DiskPressureGuard(desired, usage, GuestEngines.ballast(context.directory()), blocks)),
+                loop("pool-mounts", new PoolMountOrder(desired, host.programs())),
                 loop("runtime-files", new RuntimeFilesGuard(desired, usage, blocks)))) {
             desired.onChange(guard::wake);
             guard.start();
@@ -385,6 +387,7 @@ public final class GuestComponent implements AgentProduct {
                             replicas.receive(node, request, channel);
                             wake();
                         }
+                        case REPLICA_CHECK -> replicas.check(node, request, channel);
                         case SHUTDOWN_NOTICE -> notices.receive(node, channel);
                         default -> migrations.serve(node, request, channel);
                     }

@@ -1,24 +1,20 @@
 package dev.covey.agent.guests.archives;
 
 import dev.covey.agent.guests.volumes.DiskFiles;
-import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
+import java.util.BitSet;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Defines the archive of an instance, which is a tar file. The manifest comes first, followed by a raw disk for each
@@ -32,9 +28,31 @@ final class ArchiveFormat {
     static final int BLOCK_BYTES = 64 << 10;
     static final int MAX_JSON_BYTES = 1 << 20;
 
-    private static final int RECORD_BYTES = 512;
+    /** The names of the two tar entries that make up a sparse disk begin with these. */
+    static final String SPARSE_ATTRIBUTES = "SparseAttributes/";
+
+    static final String SPARSE_DATA = "GNUSparseFile.0/";
+
+    private static final long MAX_DISK_BYTES = 64L << 40;
 
     private ArchiveFormat() {}
+
+    /**
+     * Opens an archive for the methods of this class. Commons Compress 1.28 fails on sparse files from 2 GiB on. So it
+     * gets their attributes as a plain file, and {@link #write} reads their maps.
+     */
+    static TarArchiveInputStream open(InputStream archive) {
+        return new TarArchiveInputStream(archive) {
+            @Override
+            protected byte @Nullable [] readRecord() throws IOException {
+                byte[] header = super.readRecord();
+                if (header != null && new String(header, StandardCharsets.ISO_8859_1).startsWith(SPARSE_ATTRIBUTES)) {
+                    header[TarConstants.LF_OFFSET] = TarConstants.LF_NORMAL;
+                }
+                return header;
+            }
+        };
+    }
 
     static String disk(int index) {
         return "disk-%d.raw".formatted(index);
@@ -42,23 +60,6 @@ final class ArchiveFormat {
 
     static String firmwareVariables(int index) {
         return "disk-%d.uefi".formatted(index);
-    }
-
-    /** Returns the archive of these files or block devices, by their names in it. */
-    static InputStream of(Map<String, Path> entries) throws IOException {
-        List<InputStream> parts = new ArrayList<>();
-        for (Map.Entry<String, Path> each : entries.entrySet()) {
-            TarArchiveEntry entry = new TarArchiveEntry(each.getKey());
-            entry.setSize(DiskFiles.size(each.getValue()));
-            entry.setMode(0600);
-            byte[] header = new byte[RECORD_BYTES];
-            entry.writeEntryHeader(header, ZipEncodingHelper.getZipEncoding(StandardCharsets.UTF_8), true);
-            parts.add(new ByteArrayInputStream(header));
-            parts.add(Files.newInputStream(each.getValue()));
-            parts.add(new ByteArrayInputStream(new byte[(int) (-entry.getSize() & (RECORD_BYTES - 1))]));
-        }
-        parts.add(new ByteArrayInputStream(new byte[2 * RECORD_BYTES]));
-        return new SequenceInputStream(Collections.enumeration(parts));
     }
 
     /** Reads the first entry. */
@@ -72,37 +73,97 @@ final class ArchiveFormat {
     /** Moves to the next entry and returns its name; empty at the end. */
     static String next(TarArchiveInputStream tar) throws IOException {
         TarArchiveEntry entry = tar.getNextEntry();
-        return entry == null ? "" : entry.getName();
+        if (entry != null && entry.getName().startsWith(SPARSE_ATTRIBUTES)) {
+            entry = tar.getNextEntry();
+        }
+        return entry == null ? "" : entry.getName().replace(SPARSE_DATA, "");
     }
 
     /** Writes the current entry into a disk that reads as zeros, and leaves its holes. */
     static void write(TarArchiveInputStream tar, Path disk) throws IOException {
-        byte[] block = new byte[BLOCK_BYTES];
-        byte[] zeros = new byte[BLOCK_BYTES];
+        write(tar, layout(tar), disk);
+    }
+
+    /** The size of an entry's file in bytes, and which of its blocks of {@link DiskFiles#BLOCK_BYTES} the entry has. */
+    private record Layout(long size, BitSet blocks) {}
+
+    /** Reads the map of a sparse disk. Its last range ends with the disk. */
+    private static Layout layout(TarArchiveInputStream tar) throws IOException {
+        BitSet blocks = new BitSet();
+        if (!tar.getCurrentEntry().getName().startsWith(SPARSE_DATA)) {
+            long size = tar.getCurrentEntry().getRealSize();
+            blocks.set(0, blockAt(size + Math.floorMod(-size, DiskFiles.BLOCK_BYTES)));
+            return new Layout(size, blocks);
+        }
+        long mapStart = tar.getBytesRead();
+        long end = 0;
+        for (long count = number(tar); count > 0; count--) {
+            long offset = number(tar);
+            requireIntact(offset >= end);
+            end = offset + number(tar);
+            blocks.set(blockAt(offset), blockAt(end));
+        }
+        tar.skipNBytes(Math.floorMod(mapStart - tar.getBytesRead(), tar.getRecordSize()));
+        return new Layout(end, blocks);
+    }
+
+    private static int blockAt(long offset) throws IOException {
+        requireIntact(offset >= 0 && offset <= MAX_DISK_BYTES && offset % DiskFiles.BLOCK_BYTES == 0);
+        return Math.toIntExact(offset / DiskFiles.BLOCK_BYTES);
+    }
+
+    private static long number(InputStream map) throws IOException {
+        long value = 0;
+        for (int digit = map.read(); digit != '\n'; digit = map.read()) {
+            requireIntact(digit >= '0' && digit <= '9' && value <= MAX_DISK_BYTES);
+            value = 10 * value + digit - '0';
+        }
+        return value;
+    }
+
+    private static void requireIntact(boolean intact) throws IOException {
+        if (!intact) {
+            throw new IOException("A file in the archive has a malformed size or map.");
+        }
+    }
+
+    private static void write(InputStream from, Layout layout, Path disk) throws IOException {
         try (FileChannel target = FileChannel.open(disk, StandardOpenOption.WRITE)) {
-            long size = target.size();
-            long offset = 0;
-            for (int count = tar.readNBytes(block, 0, BLOCK_BYTES);
-                    count > 0;
-                    count = tar.readNBytes(block, 0, BLOCK_BYTES)) {
-                ByteBuffer data =
-                        ByteBuffer.wrap(block, 0, Arrays.equals(block, 0, count, zeros, 0, count) ? 0 : count);
-                if (data.hasRemaining() && offset + count > size) {
-                    throw new IOException("A disk in the archive is larger than its manifest says.");
-                }
-                while (data.hasRemaining()) {
-                    target.write(data, offset + data.position());
-                }
-                offset += count;
+            for (int first = layout.blocks().nextSetBit(0); first >= 0; ) {
+                int end = layout.blocks().nextClearBit(first);
+                write(
+                        from,
+                        target,
+                        (long) first * DiskFiles.BLOCK_BYTES,
+                        Math.min(layout.size(), (long) end * DiskFiles.BLOCK_BYTES));
+                first = layout.blocks().nextSetBit(end);
             }
             target.force(true);
         }
     }
 
+    private static void write(InputStream from, FileChannel target, long start, long end) throws IOException {
+        byte[] block = new byte[BLOCK_BYTES];
+        byte[] zeros = new byte[BLOCK_BYTES];
+        long size = target.size();
+        for (long offset = start; offset < end; offset += BLOCK_BYTES) {
+            int count = (int) Math.min(BLOCK_BYTES, end - offset);
+            new DataInputStream(from).readFully(block, 0, count);
+            ByteBuffer data = ByteBuffer.wrap(block, 0, Arrays.equals(block, 0, count, zeros, 0, count) ? 0 : count);
+            if (data.hasRemaining() && offset + count > size) {
+                throw new IOException("A disk in the archive is larger than its manifest says.");
+            }
+            while (data.hasRemaining()) {
+                target.write(data, offset + data.position());
+            }
+        }
+    }
+
     /** Writes the current entry into a new sparse file. */
     static Path extract(TarArchiveInputStream tar, Path file) throws IOException {
-        DiskFiles.extend(file, tar.getCurrentEntry().getSize());
-        write(tar, file);
+        Layout layout = layout(tar);
+        DiskFiles.extend(file, layout.size());
+        write(tar, layout, file);
         return file;
     }
 }

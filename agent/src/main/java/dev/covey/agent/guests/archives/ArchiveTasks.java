@@ -36,6 +36,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.zip.Deflater;
@@ -120,12 +121,7 @@ public record ArchiveTasks(
                 InputStream source = source(what, work, reply)) {
             InputStream archive = new CheckedInput(source, _ -> work.check(), () -> {});
             switch (what.getSinkCase()) {
-                case SAVE ->
-                    send(
-                            reply,
-                            ArchiveReply.newBuilder()
-                                    .setAddedBytes(repository(what.getSave().getRepository(), work)
-                                            .save(what.getSave().getBackup(), archive)));
+                case SAVE -> send(reply, save(what.getSave(), archive, work));
                 case FILL -> fill(what.getFill().getVolumesList(), archive, work, reply);
                 case FILE -> {
                     OutputStream to = output(reply);
@@ -138,6 +134,20 @@ public record ArchiveTasks(
             throw new IOException("The archive is damaged or incomplete.", e);
         }
         return 0;
+    }
+
+    private ArchiveReply.Builder save(ArchiveRequest.BackupSink sink, InputStream input, ArchiveWorkspace work)
+            throws IOException {
+        ResticRepository repository = repository(sink.getRepository(), work);
+        try (InputStream archive = sink.getDifference()
+                ? new DifferenceDecoder(
+                        input, id -> repository.read(id, sink.getBackup().getInstance()))
+                : input) {
+            return ArchiveReply.newBuilder().setAddedBytes(repository.save(sink.getBackup(), archive));
+        } catch (DifferenceDecoder.UnreadableBaseException e) {
+            LOG.info("cannot read the last backup of {}: {}", sink.getBackup().getName(), e.getMessage());
+            return ArchiveReply.newBuilder().setBaseUnreadable(true);
+        }
     }
 
     /** Only a complete archive gets the trailer, by which its reader knows that it is complete. */
@@ -205,11 +215,32 @@ public record ArchiveTasks(
                 entries.put(ArchiveFormat.CONFIGURATION, configuration);
                 entries.put(ArchiveFormat.ROOT, root);
             }
-            return new CheckedInput(ArchiveFormat.of(entries), _ -> {}, snapshot::close);
+            ArchiveSource archive = new ArchiveSource(entries, source.getSparse());
+            return new CheckedInput(
+                    source.getDifferenceIn().isEmpty()
+                            ? archive
+                            : new DifferenceEncoder(archive, index(source), scratch, source.getBackup()),
+                    _ -> {},
+                    snapshot::close);
         } catch (IOException e) {
             snapshot.close();
             throw e;
         }
+    }
+
+    /** Returns the index of an instance's last backup, and deletes those of instances that have left. */
+    private Path index(ArchiveRequest.InstanceSource source) throws IOException {
+        Path all = directory.resolve("indexes");
+        for (String instance : Objects.requireNonNullElse(all.toFile().list(), new String[0])) {
+            if (desired.get(InstanceReconciler.PREFIX + instance).isEmpty()) {
+                ArchiveWorkspace.delete(all.resolve(instance));
+            }
+        }
+        Path index = Files.createDirectories(all.resolve(source.getId())).resolve(source.getDifferenceIn());
+        if (source.getFromScratch()) {
+            Files.deleteIfExists(index);
+        }
+        return index;
     }
 
     /** Returns the instance, if it has the volumes that its manifest describes. */
@@ -230,7 +261,7 @@ public record ArchiveTasks(
 
     private void fill(List<String> ids, InputStream archive, ArchiveWorkspace work, NodeReplyStream reply)
             throws IOException, InstanceException {
-        TarArchiveInputStream tar = new TarArchiveInputStream(archive);
+        TarArchiveInputStream tar = ArchiveFormat.open(archive);
         send(
                 reply,
                 ArchiveReply.newBuilder().setManifest(new String(ArchiveFormat.manifest(tar), StandardCharsets.UTF_8)));
@@ -239,7 +270,7 @@ public record ArchiveTasks(
         while (filled < ids.size() && name.equals(ArchiveFormat.disk(filled))) {
             VolumeItem volume = awaitVolume(ids.get(filled), work);
             try (VolumeStore.Locks _ = volumes.lock(List.of(volume))) {
-                ArchiveFormat.write(tar, volumes.path(volume));
+                ArchiveFormat.write(tar, volumes.pathToOverwrite(volume));
                 name = ArchiveFormat.next(tar);
                 if (name.equals(ArchiveFormat.firmwareVariables(filled))) {
                     volumes.saveFirmwareVariables(volume, tar.readNBytes(VolumeStore.MAX_FIRMWARE_BYTES + 1));

@@ -27,7 +27,7 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
 
     /** Finds the file in an archive and writes it. */
     void copy(InputStream archive, OutputStream to) throws IOException {
-        TarArchiveInputStream tar = new TarArchiveInputStream(archive);
+        TarArchiveInputStream tar = ArchiveFormat.open(archive);
         List<JsonNode> disks = Json.readTree(ArchiveFormat.manifest(tar))
                 .path("disks")
                 .valueStream()

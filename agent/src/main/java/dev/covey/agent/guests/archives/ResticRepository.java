@@ -116,6 +116,21 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
                 .output();
     }
 
+    /** The same, but reading fails unless it is a backup of the instance with this id. */
+    InputStream read(String id, String instance) throws IOException {
+        return start(
+                        "dump",
+                        "--no-lock",
+                        "--quiet",
+                        "--host",
+                        instance,
+                        "--tag",
+                        COMPLETE + ",id=" + id,
+                        "latest",
+                        "/" + FILE)
+                .output();
+    }
+
     /** Returns the newest complete backups. */
     List<StoredBackup> list() throws IOException {
         return snapshots()

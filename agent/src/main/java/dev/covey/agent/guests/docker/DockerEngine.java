@@ -311,6 +311,7 @@ public final class DockerEngine implements InstanceEngine {
             if (bootstrap) {
                 new InstanceBootstrapFiles(instance).copy(docker);
             }
+            docker.syncStorage();
             return null;
         });
     }
@@ -529,6 +530,7 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public void remove(String instance) throws InstanceException {
+        new SupersededFiles(this, storage.volumes()).save(applied.find(instance));
         access.call("to delete the container", docker -> {
             removeContainer(docker, instance, true);
             networks.prune(docker);

@@ -323,6 +323,16 @@ final class LifecycleEffects {
     }
 
     private Outcome start() throws InstanceException {
+        if (one.getProtect()) {
+            refresh();
+            List<String> exposed =
+                    container.map(InstanceEngine.Container::declaredPaths).orElse(List.of());
+            if (!exposed.isEmpty()) {
+                return new Outcome(
+                        State.PREPARING,
+                        "Waiting for a volume for %s, because it is protected.".formatted(exposed.getFirst()));
+            }
+        }
         if (!mayRun()) {
             return AWAITS_LEASE;
         }

@@ -9,14 +9,17 @@ import dev.covey.agent.guests.transfer.TransferServer;
 import dev.covey.agent.guests.volumes.BlockSync;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.agent.guests.volumes.MirrorCheck;
+import dev.covey.agent.guests.volumes.RangeTransfer;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.MigrationCommand;
 import dev.covey.wire.v1.MigrationItem;
 import dev.covey.wire.v1.MigrationOffer;
+import dev.covey.wire.v1.TransferReply;
 import dev.covey.wire.v1.TransferRequest;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
@@ -80,7 +83,13 @@ public final class MigrationReceiver implements TransferServer.Handler {
         }
         session.channels().add(channel);
         switch (request.getPurpose()) {
-            case MIGRATION_VOLUME -> receiveVolume(newCopy(instance, request), request, channel);
+            case MIGRATION_VOLUME -> receiveVolume(instance, request, channel);
+            case MIGRATION_CHANGES -> {
+                VolumeItem volume = newCopy(instance, request);
+                channel.reply("");
+                RangeTransfer.receive(volumes.pathToOverwrite(volume), volume.getSize(), channel);
+                channel.reply("");
+            }
             case MIGRATION_CHECK -> {
                 Path mirror = volumes.path(newCopy(instance, request));
                 channel.reply("");
@@ -178,13 +187,24 @@ public final class MigrationReceiver implements TransferServer.Handler {
                 .orElseThrow(() -> new IOException("The target expects no such volume."));
     }
 
-    private void receiveVolume(VolumeItem volume, TransferRequest request, TransferChannel channel) throws IOException {
+    private void receiveVolume(InstanceItem instance, TransferRequest request, TransferChannel channel)
+            throws IOException {
+        VolumeItem volume = newCopy(instance, request);
         if (!request.getSnapshot().isEmpty() && !volume.getSnapshotsList().contains(request.getSnapshot())) {
             throw new IOException("The target expects no such snapshot.");
         }
-        channel.reply("");
-        BlockSync.receive(
-                volumes.path(volume), BlockSync.acceptSize(channel, volume.getSize(), volume.getSize()), channel);
+        channel.send(TransferReply.newBuilder().setTakesChanges(true).build());
+        long bytes = BlockSync.acceptSize(channel, volume.getSize(), volume.getSize());
+        if (instance.getMigration().getOntoReplicas() && !request.getSnapshot().isEmpty()) {
+            // The replica must stay valid. The snapshot begins as its copy, so only their difference is sent.
+            volumes.snapshotQuiet(volume, request.getSnapshot());
+            Path snapshot = volumes.backend(volume).snapshotPath(volume.getCopy(), request.getSnapshot());
+            BlockSync.receive(snapshot, bytes, channel);
+            DurableFiles.syncParent(snapshot);
+            channel.reply("");
+            return;
+        }
+        BlockSync.receive(volumes.pathToOverwrite(volume), bytes, channel);
         if (!request.getSnapshot().isEmpty()) {
             // A waiting QEMU has the disk open, but writes nothing before the last snapshot is
             // here.

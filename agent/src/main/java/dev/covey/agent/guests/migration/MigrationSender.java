@@ -5,6 +5,7 @@ import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.RunRecords;
 import dev.covey.agent.guests.transfer.TransferClient;
+import dev.covey.agent.guests.volumes.VolumeReplicator;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.requests.NodeReplyStream;
@@ -19,6 +20,7 @@ import dev.covey.wire.v1.MigrationProgress;
 import dev.covey.wire.v1.MigrationRequest;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -35,6 +37,7 @@ public record MigrationSender(
         InstanceMarks marks,
         RunRecords runs,
         VolumeStore volumes,
+        VolumeReplicator replicator,
         TransferClient client,
         TaskRunner tasks,
         Runnable wake)
@@ -48,6 +51,22 @@ public record MigrationSender(
                 client.clock(),
                 "The source has not heard of the migration.",
                 () -> copying(id, request.getMigration().getNumber()));
+        Optional<VolumeItem> replicated = instance.getVolumesList().stream()
+                .filter(volume -> instance.getMigration().getOntoReplicas() && !VolumeStore.isShared(volume))
+                .findFirst();
+        try (VolumeReplicator.Claim replicas = replicated.isPresent() ? replicator.claim(replicated.get()) : null) {
+            sendLocked(instance, Optional.ofNullable(replicas), request.getMigration(), reply);
+        }
+        return 0;
+    }
+
+    private void sendLocked(
+            InstanceItem instance,
+            Optional<VolumeReplicator.Claim> replicas,
+            MigrationRequest request,
+            NodeReplyStream reply)
+            throws InstanceException, IOException {
+        String id = instance.getId();
         BoundedWait.until(
                 client.clock(),
                 "The instance is busy on its worker.",
@@ -55,8 +74,7 @@ public record MigrationSender(
         try (VolumeStore.Locks _ = volumes.lock(instance.getVolumesList())) {
             runs.expectEnd(id);
             wake.run();
-            send(instance, request.getMigration(), reply);
-            return 0;
+            send(instance, replicas, request, reply);
         } finally {
             marks.unlock(id);
             wake.run();
@@ -71,7 +89,11 @@ public record MigrationSender(
                         && found.getMigration().getPhase() == MigrationItem.Phase.COPYING);
     }
 
-    private void send(InstanceItem instance, MigrationRequest request, NodeReplyStream reply)
+    private void send(
+            InstanceItem instance,
+            Optional<VolumeReplicator.Claim> replicas,
+            MigrationRequest request,
+            NodeReplyStream reply)
             throws InstanceException, IOException {
         MigrationEngine engine = engines.apply(instance);
         MigrationOffer offer = engine.offer(instance);
@@ -79,7 +101,7 @@ public record MigrationSender(
             throw new InstanceException("The instance is shutting down. Migrate it when it has stopped.");
         }
         long pausedMillis;
-        try (OutgoingMigration migration = new OutgoingMigration(this, instance, request, reply)) {
+        try (OutgoingMigration migration = new OutgoingMigration(this, instance, replicas, request, reply)) {
             try {
                 migration.command(MigrationCommand.newBuilder().setPrepare(offer));
                 migration.stage(MigrationProgress.Stage.DISKS, "");

@@ -1,9 +1,16 @@
 package dev.covey.agent.guests.migration;
 
+import dev.covey.agent.guests.changes.BlockSet;
+import dev.covey.agent.guests.changes.ChangeTracker;
+import dev.covey.agent.guests.changes.UnknownChangesException;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.volumes.BlockSync;
+import dev.covey.agent.guests.volumes.DiskReader;
 import dev.covey.agent.guests.volumes.MirrorCheck;
+import dev.covey.agent.guests.volumes.RangeTransfer;
+import dev.covey.agent.guests.volumes.VolumeReplicator;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.guests.volumes.WritePause;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.runtime.task.TaskRunner;
@@ -13,12 +20,16 @@ import dev.covey.wire.v1.MigrationCommand;
 import dev.covey.wire.v1.MigrationProgress;
 import dev.covey.wire.v1.MigrationRequest;
 import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.TransferEndpoint;
 import dev.covey.wire.v1.TransferRequest;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,6 +53,11 @@ public final class OutgoingMigration implements AutoCloseable {
 
     private final MigrationSender sender;
     private final InstanceItem instance;
+    private final Optional<VolumeReplicator.Claim> replicas;
+
+    /** The changes since each volume was last sent, by its id, where they are known. */
+    private final Map<String, ChangeTracker.Cursor> unsent = new HashMap<>();
+
     private final MigrationRequest request;
     private final NodeReplyStream reply;
     private final Clock clock;
@@ -55,10 +71,16 @@ public final class OutgoingMigration implements AutoCloseable {
     private long pausedAt;
     private @Nullable FreezeGuard guard;
 
-    OutgoingMigration(MigrationSender sender, InstanceItem instance, MigrationRequest request, NodeReplyStream reply)
+    OutgoingMigration(
+            MigrationSender sender,
+            InstanceItem instance,
+            Optional<VolumeReplicator.Claim> replicas,
+            MigrationRequest request,
+            NodeReplyStream reply)
             throws IOException {
         this.sender = sender;
         this.instance = instance;
+        this.replicas = replicas;
         this.request = request;
         this.reply = reply;
         this.clock = sender.client().clock();
@@ -77,10 +99,13 @@ public final class OutgoingMigration implements AutoCloseable {
 
     /** Opens another connection to the target, which is closed with the migration at the latest. */
     public TransferChannel open(TransferRequest.Builder purpose) throws IOException {
-        TransferChannel channel = sender.client()
-                .open(
-                        instance.getMigration().getTarget(),
-                        purpose.setSubject(instance.getId()).setMigration(request.getNumber()));
+        return connect(
+                instance.getMigration().getTarget(),
+                purpose.setSubject(instance.getId()).setMigration(request.getNumber()));
+    }
+
+    private TransferChannel connect(TransferEndpoint target, TransferRequest.Builder purpose) throws IOException {
+        TransferChannel channel = sender.client().open(target, purpose);
         channels.add(channel);
         if (!failure.isEmpty()) {
             channel.close();
@@ -209,17 +234,59 @@ public final class OutgoingMigration implements AutoCloseable {
         return check;
     }
 
+    /** Returns whether the target continues from the volumes' replicas, which {@link #updateReplicas} keeps valid. */
+    public boolean isOntoReplicas() {
+        return replicas.isPresent();
+    }
+
+    /** Replicates the volumes once, and returns the bytes of data that it has sent. */
+    public long updateReplicas(WritePause pause) throws IOException {
+        long largest =
+                localVolumes().stream().mapToLong(VolumeItem::getSize).max().orElse(0);
+        return replicas.orElseThrow().send(this::connect, pause, paced("The replicas", largest));
+    }
+
     /** Sends what differs between the volumes and their copies, and returns its size in bytes. */
     public long sendVolumes() throws IOException {
+        if (isOntoReplicas()) {
+            return updateReplicas(sender.volumes().pauseOf(localVolumes()));
+        }
         long sent = 0;
         for (VolumeItem volume : localVolumes()) {
-            sent += sendDisk(
-                    "Volume '%s'".formatted(volume.getName()),
-                    sender.volumes().path(volume),
-                    volume.getSize(),
-                    volumeRequest(volume));
+            BlockSync.Progress progress = paced("Volume '%s'".formatted(volume.getName()), volume.getSize());
+            try {
+                sent += sendChanges(volume, progress);
+            } catch (UnknownChangesException e) {
+                sent += compare(volume, progress);
+            }
         }
         return sent;
+    }
+
+    private long sendChanges(VolumeItem volume, BlockSync.Progress progress) throws IOException {
+        BlockSet changed = Optional.ofNullable(unsent.get(volume.getId()))
+                .orElseThrow(UnknownChangesException::new)
+                .take();
+        try (TransferChannel channel =
+                open(volumeRequest(volume).setPurpose(TransferRequest.Purpose.MIGRATION_CHANGES))) {
+            return RangeTransfer.send(
+                    sink -> DiskReader.copy(sender.volumes().path(volume), changed, volume.getSize(), sink),
+                    channel,
+                    progress);
+        }
+    }
+
+    private long compare(VolumeItem volume, BlockSync.Progress progress) throws IOException {
+        try (TransferChannel channel = open(volumeRequest(volume))) {
+            try {
+                if (channel.lastReply().getTakesChanges()) {
+                    unsent.put(volume.getId(), sender.volumes().follow(volume));
+                }
+            } catch (UnknownChangesException e) {
+                // The next pass compares everything again.
+            }
+            return BlockSync.send(sender.volumes().path(volume), volume.getSize(), channel, progress);
+        }
     }
 
     private static TransferRequest.Builder volumeRequest(VolumeItem volume) {
@@ -230,23 +297,28 @@ public final class OutgoingMigration implements AutoCloseable {
 
     /** Sends what differs of one disk or file, within the rate limit, and returns its size in bytes. */
     public long sendDisk(String what, Path disk, long bytes, TransferRequest.Builder purpose) throws IOException {
-        long start = clock.nanos();
         try (TransferChannel channel = open(purpose)) {
-            return BlockSync.send(disk, bytes, channel, (examined, sent) -> {
-                progress(what, examined, bytes);
-                if (request.getMaxBytesPerSecond() > 0) {
-                    Duration ahead = Duration.ofMillis(sent * 1000 / request.getMaxBytesPerSecond())
-                            .minus(clock.since(start));
-                    TaskRunner.pause(ahead.isPositive() ? ahead : Duration.ZERO);
-                }
-            });
+            return BlockSync.send(disk, bytes, channel, paced(what, bytes));
         }
+    }
+
+    private BlockSync.Progress paced(String what, long bytes) {
+        long start = clock.nanos();
+        return (examined, sent) -> {
+            progress(what, examined, bytes);
+            if (request.getMaxBytesPerSecond() > 0) {
+                Duration ahead = Duration.ofMillis(sent * 1000 / request.getMaxBytesPerSecond())
+                        .minus(clock.since(start));
+                TaskRunner.pause(ahead.isPositive() ? ahead : Duration.ZERO);
+            }
+        };
     }
 
     /** Throws if the guard has resumed the instance, which must then not be handed over. */
     @Override
     public void close() throws IOException {
         timers.forEach(TaskRunner.Cancel::cancel);
+        unsent.values().forEach(ChangeTracker.Cursor::close);
         channels.forEach(TransferChannel::close);
         if (guard != null) {
             guard.close();

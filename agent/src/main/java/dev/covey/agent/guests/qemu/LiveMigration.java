@@ -3,6 +3,7 @@ package dev.covey.agent.guests.qemu;
 import dev.covey.agent.guests.migration.OutgoingMigration;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.volumes.MirrorCheck;
+import dev.covey.agent.guests.volumes.WritePause;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.MigrationProgress;
@@ -20,7 +21,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The source's side of moving a running virtual machine. QEMU mirrors the disks over NBD and then sends the memory; the
- * agent relays both through its own encrypted connections.
+ * agent relays both through its own encrypted connections. If the target has the replicas of the disks, replications
+ * take the place of the mirror.
  */
 final class LiveMigration {
 
@@ -37,10 +39,14 @@ final class LiveMigration {
     private static final int ROUNDS_PER_DOUBLING = 3;
     private static final int MAX_ROUNDS = 100;
 
+    /** The last replication is in the pause, and carries the writes of this time. */
+    private static final Duration REPLICATION_INTERVAL = Duration.ofSeconds(2);
+
     private final QemuMachine machine;
     private final OutgoingMigration migration;
     private final QmpSession monitor;
     private final BlockJobs jobs;
+    private long replicatedAt;
 
     LiveMigration(QemuMachine machine, OutgoingMigration migration, QmpSession monitor) {
         this.machine = machine;
@@ -51,8 +57,10 @@ final class LiveMigration {
 
     /** Returns once the target has everything, and leaves the machine paused here. */
     void run() throws IOException {
+        List<VolumeItem> mirrored = migration.isOntoReplicas() ? List.of() : migration.localVolumes();
+        WritePause.Round.converge(() -> updateReplicas(this::pauseWrites));
         List<VirtualHardware.Disk> disks = new ArrayList<>();
-        for (VolumeItem volume : migration.localVolumes()) {
+        for (VolumeItem volume : mirrored) {
             disks.add(machine.hardware().disk(volume.getId()).orElseThrow());
             mirror(disks.getLast());
         }
@@ -61,13 +69,14 @@ final class LiveMigration {
             TaskRunner.pause(DISK_POLL_INTERVAL);
         }
         Map<String, MirrorCheck> checks = new TreeMap<>();
-        for (VolumeItem volume : migration.localVolumes()) {
+        for (VolumeItem volume : mirrored) {
             checks.put(volume.getName(), migration.beginCheck(volume));
         }
         migration.awaitMaster();
         migration.stage(MigrationProgress.Stage.MEMORY, "");
         sendMemory();
         migration.paused();
+        updateReplicas(WritePause.NONE);
         jobs.completeMirrors(disks);
         for (Map.Entry<String, MirrorCheck> check : checks.entrySet()) {
             if (!check.getValue().finish()) {
@@ -80,6 +89,22 @@ final class LiveMigration {
             TaskRunner.pause(Duration.ofMillis(1));
         }
         jobs.clear();
+    }
+
+    private long updateReplicas(WritePause pause) throws IOException {
+        long sent = migration.isOntoReplicas() ? migration.updateReplicas(pause) : 0;
+        replicatedAt = machine.host().clock().nanos();
+        return sent;
+    }
+
+    private void pauseWrites(WritePause.Round round) throws IOException {
+        WritePause.Round.converge(round);
+        monitor.run("stop");
+        try {
+            round.copy();
+        } finally {
+            monitor.tryRun("cont"); // QEMU refuses once it has paused the guest for the switch
+        }
     }
 
     private void mirror(VirtualHardware.Disk disk) throws IOException {
@@ -129,6 +154,9 @@ final class LiveMigration {
                 if (bandwidth != bandwidth()) {
                     bandwidth = bandwidth();
                     monitor.run("migrate-set-parameters", "max-bandwidth", bandwidth);
+                }
+                if (machine.host().clock().since(replicatedAt).compareTo(REPLICATION_INTERVAL) > 0) {
+                    updateReplicas(this::pauseWrites);
                 }
                 var _ = jobs.progress(); // throws if a mirror has failed
                 long total = state.at("/ram/total").asLong(0);

@@ -108,6 +108,9 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 machine.host().volumes().path(volume),
                 DescriptorPassing.READ_WRITE | (VolumeStore.isShared(volume) ? DescriptorPassing.DIRECT : 0),
                 VolumeStore.isShared(volume) && !singleton);
+        if (!QemuEngine.status(monitor).equals("inmigrate")) {
+            machine.bitmaps().beforeWrites(volume); // a migration does that once the data has arrived
+        }
         // The guest finds the disk as /dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_SERIAL.
         monitor.run(
                 "device_add",

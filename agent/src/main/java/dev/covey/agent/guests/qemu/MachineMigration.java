@@ -105,7 +105,7 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
                 throw new InstanceException(e);
             }
         }
-        return new IncomingMachine(engine, machine, offer.getRunning());
+        return new IncomingMachine(engine, machine, instance, offer.getRunning());
     }
 
     /** Starts the same machine as the source has, listening for its disks and its memory. */
@@ -158,7 +158,8 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
         }
     }
 
-    private record IncomingMachine(QemuEngine engine, QemuMachine machine, boolean live) implements Arrival {
+    private record IncomingMachine(QemuEngine engine, QemuMachine machine, InstanceItem instance, boolean live)
+            implements Arrival {
 
         @Override
         public void serve(TransferRequest.Purpose purpose, TransferChannel channel) throws IOException {
@@ -182,6 +183,9 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
                     TaskRunner.pause(Duration.ofMillis(1));
                 }
                 monitor.run("nbd-server-stop"); // an open export would fail the next migration
+                for (VolumeItem volume : instance.getVolumesList()) {
+                    machine.bitmaps().beforeWrites(volume);
+                }
             } catch (IOException e) {
                 throw new IOException(
                         "The target cannot load the guest's memory. %s %s"

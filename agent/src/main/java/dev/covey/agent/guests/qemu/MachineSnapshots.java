@@ -1,7 +1,9 @@
 package dev.covey.agent.guests.qemu;
 
+import dev.covey.agent.guests.changes.ChangeTracker;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.guests.volumes.VolumeUser;
+import dev.covey.agent.guests.volumes.WritePause;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
 import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.runtime.task.TaskRunner;
@@ -30,16 +32,37 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
     }
 
     @Override
+    public void logWrites(VolumeItem volume) throws IOException {
+        userOf(volume).bitmaps().log(volume);
+    }
+
+    @Override
+    public void pauseWrites(List<VolumeItem> volumes, WritePause.Round round) throws IOException {
+        QemuMachine machine = userOf(volumes.getFirst());
+        alone(machine, () -> {
+            WritePause.Round.converge(round);
+            whilePaused(machine, round::copy);
+        });
+    }
+
+    @Override
     public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
-        QemuMachine machine = engine.userOf(volumes.getFirst())
-                .orElseThrow(() -> new IOException("The virtual machine has stopped."));
-        // One at a time, because a snapshot ends all block jobs and thaws the guest.
+        QemuMachine machine = userOf(volumes.getFirst());
+        alone(machine, () -> take(machine, volumes, id));
+    }
+
+    private QemuMachine userOf(VolumeItem volume) throws IOException {
+        return engine.userOf(volume).orElseThrow(() -> new IOException("The virtual machine has stopped."));
+    }
+
+    /** One at a time, because a snapshot ends all block jobs and thaws the guest. */
+    private static void alone(QemuMachine machine, ChangeTracker.DiskWork work) throws IOException {
         machine.snapshotLock().lock();
         try {
             try (QmpSession monitor = machine.monitor()) {
                 requireRunning(machine, monitor);
             }
-            take(machine, volumes, id);
+            work.run();
         } finally {
             machine.snapshotLock().unlock();
         }
@@ -54,7 +77,7 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
                 }
                 TaskRunner.pause(POLL_INTERVAL);
             }
-            snapshotWhileFrozen(machine, volumes, id);
+            whilePaused(machine, () -> complete(machine, volumes, id));
         } finally {
             try (QmpSession monitor = machine.monitor()) {
                 new BlockJobs(machine, monitor).clear();
@@ -62,11 +85,17 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
         }
     }
 
-    private void snapshotWhileFrozen(QemuMachine machine, List<VolumeItem> volumes, String id) throws IOException {
+    private static void whilePaused(QemuMachine machine, ChangeTracker.DiskWork work) throws IOException {
         try (FreezeGuard _ = MachineResumer.guard(machine)) {
             machine.agent().freeze();
             try (QmpSession monitor = machine.monitor()) {
-                snapshotWhilePaused(machine, monitor, volumes, id);
+                requireRunning(machine, monitor);
+                monitor.run("stop");
+                try {
+                    work.run();
+                } finally {
+                    monitor.run("cont");
+                }
             } finally {
                 machine.agent().thaw();
             }
@@ -105,13 +134,10 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
         }
     }
 
-    /** Pauses the guest, takes the instant snapshots, completes the mirrors, and resumes it. */
-    private void snapshotWhilePaused(QemuMachine machine, QmpSession monitor, List<VolumeItem> volumes, String id)
-            throws IOException {
+    /** Takes the instant snapshots of a paused guest, and completes the mirrors. */
+    private void complete(QemuMachine machine, List<VolumeItem> volumes, String id) throws IOException {
         VolumeStore store = engine.host().volumes();
-        requireRunning(machine, monitor);
-        monitor.run("stop");
-        try {
+        try (QmpSession monitor = machine.monitor()) {
             List<VirtualHardware.Disk> mirrored = new ArrayList<>();
             for (VolumeItem volume : volumes) {
                 if (store.backend(volume).hasInstantSnapshots()) {
@@ -121,8 +147,6 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
                 }
             }
             new BlockJobs(machine, monitor).completeMirrors(mirrored);
-        } finally {
-            monitor.run("cont");
         }
     }
 

@@ -351,6 +351,7 @@ public final class QemuEngine implements InstanceEngine {
         try (QmpSession monitor = machine.monitor()) {
             LiveMigration.cancel(monitor, host.clock());
             new BlockJobs(machine, monitor).clear();
+            monitor.tryRun("nbd-server-stop"); // of a bitmap that was being read
             String status = status(monitor);
             if (status.equals("prelaunch") || status.equals("inmigrate")) {
                 machine.kill(); // it never ran, and is started properly next

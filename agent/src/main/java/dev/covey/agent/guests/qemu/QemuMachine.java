@@ -25,11 +25,13 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The process, files and sockets of one virtual machine. The process outlives the agent, and the next agent finds it
@@ -56,6 +58,8 @@ final class QemuMachine {
     /** QEMU serves one connection at a time. Holding it also makes a series of commands atomic. */
     private final ReentrantLock monitorLock = new ReentrantLock();
 
+    private @Nullable QmpSession lastSession;
+    private final DirtyBitmaps bitmaps = new DirtyBitmaps(this);
     private final ReentrantLock snapshotLock = new ReentrantLock();
 
     private volatile Optional<ProcessHandle> process;
@@ -100,6 +104,10 @@ final class QemuMachine {
 
     GuestAgent agent() {
         return agent;
+    }
+
+    DirtyBitmaps bitmaps() {
+        return bitmaps;
     }
 
     ReentrantLock snapshotLock() {
@@ -238,6 +246,7 @@ final class QemuMachine {
     void kill(InstanceExit.ExitReason reason) throws IOException {
         killedFor = Optional.of(reason);
         if (isRunning()) {
+            bitmaps.end();
             daemon.stop();
         }
         if (isRunning()) {
@@ -258,12 +267,16 @@ final class QemuMachine {
         }
     }
 
-    /** Opens a session with QEMU, after any other has ended. */
+    /** Opens a session with QEMU, after that of any other thread has ended. A thread's sessions may be nested. */
     QmpSession monitor() throws IOException {
+        if (monitorLock.isHeldByCurrentThread()) {
+            return Objects.requireNonNull(lastSession).nest();
+        }
         monitorLock.lock();
         QmpSession session;
         try {
             session = new QmpSession(connect("qmp"), COMMAND_TIMEOUT, host.tasks(), monitorLock::unlock);
+            lastSession = session;
         } catch (IOException e) {
             monitorLock.unlock();
             throw e;
@@ -280,6 +293,11 @@ final class QemuMachine {
     /** Returns whether a session is open, so that another would have to wait. */
     boolean isMonitorBusy() {
         return monitorLock.isLocked();
+    }
+
+    /** Returns whether another thread has a session open. */
+    boolean isMonitorBusyElsewhere() {
+        return isMonitorBusy() && !monitorLock.isHeldByCurrentThread();
     }
 
     /** Connects to one of QEMU's sockets, which a guest that took over QEMU could have replaced. */

@@ -33,6 +33,7 @@ final class QmpSession implements AutoCloseable {
     private final TaskRunner tasks;
     private final Runnable onClose;
     private Duration timeout;
+    private int nested;
 
     /** QEMU or the guest agent has understood a command and refused it. */
     static final class CommandRefused extends IOException {
@@ -50,6 +51,12 @@ final class QmpSession implements AutoCloseable {
         this.timeout = timeout;
         this.tasks = tasks;
         this.onClose = onClose;
+    }
+
+    /** Returns this session, which must then be closed once more. */
+    QmpSession nest() {
+        nested++;
+        return this;
     }
 
     /** Sets how long each further command may take. */
@@ -159,6 +166,9 @@ final class QmpSession implements AutoCloseable {
 
     @Override
     public void close() {
+        if (nested-- > 0) {
+            return;
+        }
         disconnect();
         onClose.run();
     }

@@ -20,6 +20,7 @@ public final class TransferChannel implements AutoCloseable {
 
     private static final int MAX_MESSAGE_BYTES = 8 << 20;
     private static final int BUFFER_BYTES = 64 << 10;
+    private static final int MAX_DISCARDED_BYTES = 128 << 20;
 
     private final Socket transport;
     private final DataInputStream in;
@@ -75,6 +76,17 @@ public final class TransferChannel implements AutoCloseable {
     /** Answers a request or command; an empty reason means success. */
     public void reply(String failure) throws IOException {
         send(TransferReply.newBuilder().setFailure(failure).build());
+    }
+
+    /**
+     * Answers with a failure, and discards what the peer is still sending. Closing at once would reset the connection,
+     * and the peer would never read the reason.
+     */
+    public void refuse(String failure) throws IOException {
+        reply(failure);
+        transport.shutdownOutput();
+        readTimeout(Duration.ofSeconds(2));
+        in.skipNBytes(MAX_DISCARDED_BYTES);
     }
 
     /** Reads an answer, and throws the failure that it reports. */

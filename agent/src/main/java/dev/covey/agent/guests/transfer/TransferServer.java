@@ -135,7 +135,7 @@ public final class TransferServer implements StepLoop.Step, AutoCloseable {
                 handler.serve(node, request, channel);
             } catch (IOException e) {
                 LOG.warn("a transfer from node {} failed: {}", node, e.toString());
-                channel.reply(TaskException.reason(e));
+                channel.refuse(TaskException.reason(e));
             }
         } catch (IOException e) {
             // The peer is gone, and knows that the transfer failed.

@@ -100,11 +100,18 @@ public final class CopyIdentities {
         VolumeCopy before = old.getCopies(0);
         boolean sameVolume = before.getVolume().equals(assigned.getVolume());
         boolean demotes = before.getRole() == VolumeCopy.Role.PRIMARY && assigned.getRole() == VolumeCopy.Role.REPLICA;
-        if (demotes || (sameVolume && assigned.getMoves() < before.getMoves())) {
+        // A migration leaves a copy behind that has no writes of its own. A failover does not.
+        boolean migrated = sameVolume
+                && assigned.getMoves() > before.getMoves()
+                && assigned.getFailovers() == before.getFailovers();
+        if ((demotes && !migrated) || (sameVolume && assigned.getMoves() < before.getMoves())) {
             return old;
         }
         VolumeCopy next =
                 assigned.toBuilder().setDataMillis(before.getDataMillis()).build();
+        if (demotes) {
+            return VolumeCopies.newBuilder().addCopies(next).build();
+        }
         return sameVolume
                 ? old.toBuilder().setCopies(0, next).build()
                 : VolumeCopies.newBuilder()

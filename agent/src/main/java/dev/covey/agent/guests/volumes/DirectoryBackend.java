@@ -73,9 +73,8 @@ final class DirectoryBackend implements VolumeBackend {
     }
 
     @Override
-    public int usedPercent() {
-        DiskSpace space = DiskSpace.of(directory);
-        return space.totalBytes() == 0 ? 0 : (int) (100 - 100.0 * space.freeBytes() / space.totalBytes());
+    public DiskSpace space() {
+        return DiskSpace.of(directory);
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 
@@ -15,7 +14,7 @@ import java.util.Arrays;
 public final class DiskFiles {
 
     /** The unit in which disks are compared and copied. */
-    static final int BLOCK_BYTES = 256 << 10;
+    public static final int BLOCK_BYTES = 256 << 10;
 
     static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
@@ -41,6 +40,13 @@ public final class DiskFiles {
         }
     }
 
+    /** Returns how many bytes a copy of a sparse file takes. */
+    static long dataBytes(Path disk) throws IOException {
+        try (DiskReader reader = new DiskReader(disk)) {
+            return (long) reader.dataBlocks().cardinality() * BLOCK_BYTES;
+        }
+    }
+
     /** Returns once a file, directory or block device is on disk. */
     public static void sync(Path path) throws IOException {
         if (isReadOnlyDevice(path)) {
@@ -63,26 +69,31 @@ public final class DiskFiles {
     public static void copy(Path from, Path to) throws IOException {
         try (DiskReader source = new DiskReader(from);
                 DiskReader present = new DiskReader(to);
-                FileChannel target = FileChannel.open(to, StandardOpenOption.WRITE)) {
-            long size = target.size();
-            for (long index = 0; index * BLOCK_BYTES < size; index++) {
-                byte[] wanted = source.read(index);
-                if (!Arrays.equals(wanted, present.read(index))) {
-                    write(target, index * BLOCK_BYTES, wanted, size);
+                DiskWriter target = new DiskWriter(to)) {
+            long size = size(to);
+            for (long offset = 0; offset < size; offset += BLOCK_BYTES) {
+                byte[] wanted = source.read(offset / BLOCK_BYTES);
+                if (!Arrays.equals(wanted, present.read(offset / BLOCK_BYTES))) {
+                    target.write(offset, wanted, (int) Math.min(BLOCK_BYTES, size - offset));
                 }
             }
-            target.force(true);
+            target.sync();
         }
     }
 
     /** Reads one block, with zeros beyond the disk's end. */
     static void read(FileChannel disk, long offset, byte[] block) throws IOException {
-        ByteBuffer buffer = ByteBuffer.wrap(block);
+        read(disk, offset, block, block.length);
+    }
+
+    /** The same for the first bytes of a block. */
+    static void read(FileChannel disk, long offset, byte[] block, int length) throws IOException {
+        ByteBuffer buffer = ByteBuffer.wrap(block, 0, length);
         int count = 0;
         while (buffer.hasRemaining() && count >= 0) {
             count = disk.read(buffer, offset + buffer.position());
         }
-        Arrays.fill(block, buffer.position(), block.length, (byte) 0);
+        Arrays.fill(block, buffer.position(), length, (byte) 0);
     }
 
     /** Writes one block, or the part of it that lies below {@code size}. */

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.volumes;
 
+import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.wire.v1.Content;
@@ -89,14 +90,28 @@ final class LvmThinBackend implements VolumeBackend {
 
     /** A thin pool also stops when its metadata is full. */
     @Override
-    public int usedPercent() throws IOException {
-        return lvm("lvs", "--noheadings", "--separator=\n", "--options=data_percent,metadata_percent", qualified(pool))
+    public DiskSpace space() throws IOException {
+        List<String> fields = lvm(
+                        "lvs",
+                        "--noheadings",
+                        "--separator=\n",
+                        "--units=b",
+                        "--nosuffix",
+                        "--options=lv_size,data_percent,metadata_percent",
+                        qualified(pool))
                 .lines()
                 .map(String::strip)
-                .filter(line -> line.matches("\\d{1,3}[.,]\\d+"))
-                .mapToInt(line -> Integer.parseInt(line.split("[.,]")[0]))
+                .toList();
+        long total = fields.stream()
+                .filter(field -> field.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .sum();
+        double percent = fields.stream()
+                .filter(field -> field.matches("\\d{1,3}[.,]\\d+"))
+                .mapToDouble(field -> Double.parseDouble(field.replace(',', '.')))
                 .max()
                 .orElse(0);
+        return new DiskSpace((long) ((double) total * (1 - percent / 100)), total);
     }
 
     @Override

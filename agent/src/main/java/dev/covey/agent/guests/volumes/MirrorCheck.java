@@ -3,7 +3,6 @@ package dev.covey.agent.guests.volumes;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ public final class MirrorCheck {
 
     /** Returns whether the unverified blocks match. Nothing may write to either disk any more. */
     public boolean finish() throws IOException {
-        try (FileChannel file = FileChannel.open(disk)) {
+        try (DiskReader file = new DiskReader(disk)) {
             // It gives up at the first difference, because the guest is waiting.
             while (!unverified.isEmpty()) {
                 int[] window = windowFrom(0);
@@ -62,7 +61,7 @@ public final class MirrorCheck {
     }
 
     private void compare(BlockSync.Progress progress) throws IOException {
-        try (FileChannel file = FileChannel.open(disk)) {
+        try (DiskReader file = new DiskReader(disk)) {
             int[] window = windowFrom(0);
             while (window.length > 0) {
                 compare(file, window);
@@ -80,34 +79,44 @@ public final class MirrorCheck {
                 .toArray();
     }
 
-    /** Both workers read the same blocks at the same time. */
-    private void compare(FileChannel file, int[] window) throws IOException {
+    private void compare(DiskReader file, int[] window) throws IOException {
+        IntStream.of(window).forEach(unverified::clear);
+        differing(file, window, channel).forEach(unverified::set);
+    }
+
+    /** Returns which of up to 255 blocks differ. Both workers read them at the same time. */
+    static List<Integer> differing(DiskReader file, int[] window, TransferChannel channel) throws IOException {
         channel.out().writeByte(window.length);
         for (int index : window) {
             channel.out().writeInt(index);
         }
         channel.out().flush();
         List<byte[]> ours = hashes(file, window);
+        List<Integer> differing = new ArrayList<>();
         for (int slot = 0; slot < window.length; slot++) {
             byte[] theirs = new byte[ours.get(slot).length];
             channel.in().readFully(theirs);
-            unverified.set(window[slot], !Arrays.equals(ours.get(slot), theirs));
+            if (!Arrays.equals(ours.get(slot), theirs)) {
+                differing.add(window[slot]);
+            }
         }
+        return differing;
     }
 
     /** Answers a check with the hashes of a mirror's blocks, until the channel is closed. */
     public static void serve(Path mirror, TransferChannel channel) throws IOException {
-        try (FileChannel file = FileChannel.open(mirror)) {
-            for (int count = nextCount(channel); count >= 0; count = nextCount(channel)) {
-                int[] window = new int[count];
-                for (int slot = 0; slot < count; slot++) {
-                    window[slot] = channel.in().readInt();
-                }
+        for (int count = nextCount(channel); count >= 0; count = nextCount(channel)) {
+            int[] window = new int[count];
+            for (int slot = 0; slot < count; slot++) {
+                window[slot] = channel.in().readInt();
+            }
+            // A reader remembers holes, which the mirror may have filled since the last window.
+            try (DiskReader file = new DiskReader(mirror)) {
                 for (byte[] hash : hashes(file, window)) {
                     channel.out().write(hash);
                 }
-                channel.out().flush();
             }
+            channel.out().flush();
         }
     }
 
@@ -120,12 +129,10 @@ public final class MirrorCheck {
         }
     }
 
-    private static List<byte[]> hashes(FileChannel file, int[] window) throws IOException {
-        byte[] block = new byte[DiskFiles.BLOCK_BYTES];
+    private static List<byte[]> hashes(DiskReader file, int[] window) throws IOException {
         List<byte[]> hashes = new ArrayList<>();
         for (int index : window) {
-            DiskFiles.read(file, Integer.toUnsignedLong(index) * block.length, block);
-            hashes.add(BlockSync.hash(block));
+            hashes.add(BlockSync.hash(file.read(Integer.toUnsignedLong(index))));
         }
         return hashes;
     }

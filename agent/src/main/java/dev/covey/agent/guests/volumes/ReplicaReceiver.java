@@ -1,23 +1,32 @@
 package dev.covey.agent.guests.volumes;
 
+import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.runtime.task.CloseStack;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ReplicaContent;
 import dev.covey.wire.v1.TransferReply;
 import dev.covey.wire.v1.TransferRequest;
+import dev.covey.wire.v1.UpdateCommand;
 import dev.covey.wire.v1.VolumeItem;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /** Receives the updates of this worker's replicas from {@link VolumeReplicator}s. It needs no master. Thread-safe. */
 public final class ReplicaReceiver {
+    /** After a migration, the source's paused guest keeps the new replica open for some seconds. */
+    private static final int CLOSE_TIMEOUT_SECONDS = 30;
+
+    private static final int CLAIM_POLLS = 50;
+
     private final DesiredState desired;
     private final VolumeStore store;
     private final LongSupplier clusterMillis;
@@ -41,36 +50,106 @@ public final class ReplicaReceiver {
         for (String volume : request.getFurtherVolumesList()) {
             replicas.add(replicaFrom(node, volume));
         }
-        long dataFrom = clusterMillis.getAsLong(); // the snapshot is taken after the answer
-        try {
+        if (replicas.stream().distinct().count() < replicas.size()) {
+            throw new IOException("The update names a volume twice.");
+        }
+        try (CloseStack files = new CloseStack()) {
+            TransferReply.Builder accepted = TransferReply.newBuilder().setTakesFurtherVolumes(true);
+            List<IncomingUpdate> parts = new ArrayList<>();
             for (VolumeItem replica : replicas) {
                 claim(replica, channel);
-            }
-            channel.send(TransferReply.newBuilder().setTakesFurtherVolumes(true).build());
-            collect(replicas, channel);
-            try (VolumeStore.Locks _ = store.lock(replicas)) {
-                for (VolumeItem replica : replicas) {
-                    // After a failover this copy is the volume, and its old worker has no say.
-                    if (!replicaFrom(node, replica.getId()).getCopy().equals(replica.getCopy())) {
-                        throw new IOException("The replica has been replaced.");
-                    }
+                if (!isArriving(replica)) {
+                    retire(replica);
                 }
-                store.saveFirmwareVariables(
-                        replicas.getFirst(), request.getFirmwareVariables().toByteArray());
-                store.applyUpdate(replicas, Math.max(1, dataFrom));
+                // An earlier update may have failed meanwhile, and its committed journal must stay.
+                accepted.addReplicas(content(replicaFrom(node, replica.getId())));
+                parts.add(files.add(new IncomingUpdate(store, replica)));
             }
-            channel.reply("");
+            long began = clusterMillis.getAsLong(); // the sender reads its volumes after the answer
+            channel.send(accepted.build());
+            channel.readTimeout(VolumeReplicator.STALL_TIMEOUT);
+            Moment moment = request.getIncremental() ? obey(parts, channel, began) : compare(parts, channel, began);
+            for (IncomingUpdate part : parts) {
+                part.complete();
+            }
+            apply(node, request, replicas, moment);
         } finally {
             release(replicas, channel);
+        }
+        channel.reply("");
+    }
+
+    /** The cluster time of an update's data in milliseconds, and its version if the sender tracks changes. */
+    private record Moment(long millis, Optional<String> version) {}
+
+    private void apply(String node, TransferRequest request, List<VolumeItem> replicas, Moment moment)
+            throws IOException {
+        try (VolumeStore.Locks _ = store.lock(replicas)) {
+            for (VolumeItem replica : replicas) {
+                // After a failover this copy is the volume, and its old worker has no say.
+                if (!replicaFrom(node, replica.getId()).getCopy().equals(replica.getCopy())) {
+                    throw new IOException("The replica has been replaced.");
+                }
+            }
+            store.saveFirmwareVariables(
+                    replicas.getFirst(), request.getFirmwareVariables().toByteArray());
+            store.applyUpdate(replicas, Math.max(1, moment.millis()));
+            for (VolumeItem replica : replicas) {
+                if (moment.version().isPresent()) {
+                    store.changes(replica).received(moment.version().get());
+                }
+            }
+        }
+    }
+
+    /** Answers the {@link ReplicaScrubber} of the worker with this id. Blocks. */
+    public void check(String node, TransferRequest request, TransferChannel channel) throws IOException {
+        VolumeItem replica = replicaFrom(node, request.getSubject());
+        channel.send(TransferReply.newBuilder().addReplicas(content(replica)).build());
+        channel.readTimeout(VolumeReplicator.STALL_TIMEOUT);
+        MirrorCheck.serve(store.path(replica), channel);
+    }
+
+    private ReplicaContent content(VolumeItem replica) throws IOException {
+        try (DiskReader disk = new DiskReader(store.path(replica))) {
+            return ReplicaContent.newBuilder()
+                    .setSize(replica.getSize())
+                    .setVersion(store.changes(replica).version().orElse(""))
+                    .setBlank(disk.nextData(0) == Long.MAX_VALUE)
+                    .build();
+        }
+    }
+
+    /** Returns whether a migration is about to make the replica the volume. */
+    private boolean isArriving(VolumeItem replica) {
+        return desired.withPrefix(InstanceReconciler.HELD_PREFIX).items().values().stream()
+                .flatMap(item -> item.getInstance().getVolumesList().stream())
+                .anyMatch(volume -> volume.getCopy().equals(replica.getCopy()));
+    }
+
+    /** Waits for the end of a guest that has left this copy behind, and deletes the snapshots that went with it. */
+    private void retire(VolumeItem replica) throws IOException {
+        for (int seconds = 0; store.isOpen(replica); seconds++) {
+            if (seconds == CLOSE_TIMEOUT_SECONDS) {
+                throw new IOException("The replica is open on its worker.");
+            }
+            TaskRunner.pause(Duration.ofSeconds(1));
+        }
+        for (String id : store.backend(replica).snapshots(replica.getCopy())) {
+            store.backend(replica).deleteSnapshot(replica.getCopy(), id);
         }
     }
 
     private void claim(VolumeItem replica, TransferChannel channel) throws IOException {
-        TransferChannel earlier = receiving.putIfAbsent(replica.getCopy(), channel);
-        if (earlier != null) {
+        for (int polls = 0; polls < CLAIM_POLLS; polls++) {
+            TransferChannel earlier = receiving.putIfAbsent(replica.getCopy(), channel);
+            if (earlier == null) {
+                return;
+            }
             earlier.close(); // its sender has given up, or would not ask again
-            throw new IOException("An earlier replication was still in progress.");
+            TaskRunner.pause(Duration.ofMillis(100));
         }
+        throw new IOException("An earlier replication was still in progress.");
     }
 
     /** The journal of a replica that is not ready may be committed, so it stays for the reconciler. */
@@ -78,7 +157,7 @@ public final class ReplicaReceiver {
         try {
             for (VolumeItem replica : replicas) {
                 if (channel.equals(receiving.get(replica.getCopy())) && store.isReady(replica)) {
-                    Files.deleteIfExists(store.records(replica.getCopy()).incomingJournal());
+                    store.records(replica.getCopy()).discardJournal();
                 }
             }
         } finally {
@@ -87,31 +166,38 @@ public final class ReplicaReceiver {
     }
 
     /** Confirms each disk but the last, whose confirmation stands for the whole update. */
-    private void collect(List<VolumeItem> replicas, TransferChannel channel) throws IOException {
-        for (VolumeItem replica : replicas) {
-            long bytes = BlockSync.acceptSize(channel, replica.getSize(), replica.getSize());
-            channel.readTimeout(VolumeReplicator.STALL_TIMEOUT);
-            if (store.records(replica.getCopy()).dataMillis() == 0) {
-                BlockSync.receive(store.path(replica), bytes, channel);
-            } else {
-                writeJournal(replica, channel);
-            }
-            if (!replica.equals(replicas.getLast())) {
+    private static Moment compare(List<IncomingUpdate> parts, TransferChannel channel, long began) throws IOException {
+        for (IncomingUpdate part : parts) {
+            part.compare(channel);
+            if (!part.equals(parts.getLast())) {
                 channel.reply("");
             }
         }
+        return new Moment(began, Optional.empty());
     }
 
-    private void writeJournal(VolumeItem replica, TransferChannel channel) throws IOException {
-        Path file = store.records(replica.getCopy()).incomingJournal();
-        try (DiskReader base = new DiskReader(store.path(replica));
-                DataOutputStream journal = new DataOutputStream(Files.newOutputStream(file))) {
-            BlockSync.receive(base, replica.getSize(), channel, (offset, block) -> {
-                journal.writeLong(offset);
-                journal.write(block);
-                return BlockSync.hash(block);
-            });
+    /** Carries out the commands of an {@link OutgoingUpdate}, and confirms each but the last. */
+    private Moment obey(List<IncomingUpdate> parts, TransferChannel channel, long began) throws IOException {
+        long millis = began;
+        UpdateCommand command = UpdateCommand.parseFrom(channel.receive());
+        while (!command.getApply().matches("[0-9a-f]{32}")) {
+            switch (command.getCommandCase()) {
+                case COMPARE -> part(parts, command.getCompare()).compare(channel);
+                case RANGES -> part(parts, command.getRanges()).receiveRanges(channel);
+                case DATE -> millis = clusterMillis.getAsLong();
+                case APPLY, COMMAND_NOT_SET -> throw new IOException("The update has a malformed command.");
+            }
+            channel.reply("");
+            command = UpdateCommand.parseFrom(channel.receive());
         }
+        return new Moment(millis, Optional.of(command.getApply()));
+    }
+
+    private static IncomingUpdate part(List<IncomingUpdate> parts, int index) throws IOException {
+        if (index < 0 || index >= parts.size()) {
+            throw new IOException("The update names an unknown volume.");
+        }
+        return parts.get(index);
     }
 
     private VolumeItem replicaFrom(String node, String volume) throws IOException {

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.volumes;
 
+import dev.covey.agent.platform.health.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +28,8 @@ public interface VolumeBackend {
     /** Returns whether a copy exists, and makes its {@link #path} usable. Throws if the pool is unavailable. */
     boolean exists(String copy) throws IOException;
 
-    /** Returns how full the pool is, from 0 to 100. Volumes are sparse, so it can fill before they do. */
-    int usedPercent() throws IOException;
+    /** Returns the size of the pool, and what is left. Volumes are sparse, so it can fill before they do. */
+    DiskSpace space() throws IOException;
 
     /** Returns the file or block device of a copy. */
     Path path(String copy);

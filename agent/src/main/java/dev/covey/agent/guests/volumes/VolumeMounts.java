@@ -1,5 +1,7 @@
 package dev.covey.agent.guests.volumes;
 
+import dev.covey.agent.guests.changes.ChangeTracker;
+import dev.covey.agent.guests.changes.LoopWrites;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.IdMappedMount;
@@ -42,6 +44,7 @@ public final class VolumeMounts implements VolumeUser {
     private final VolumeStore store;
     private final HostPrograms programs;
     private final TaskRunner tasks;
+    private final LoopWrites writes;
 
     /** Runs while volumes are mounted. */
     @FunctionalInterface
@@ -53,6 +56,7 @@ public final class VolumeMounts implements VolumeUser {
     /** Creates the mounts of a store's volumes. */
     public VolumeMounts(VolumeStore store, HostPrograms programs, TaskRunner tasks) {
         this.tasks = tasks;
+        this.writes = new LoopWrites(programs, tasks::executeHeavy);
         this.store = store;
         this.programs = programs.forStorage();
     }
@@ -107,10 +111,12 @@ public final class VolumeMounts implements VolumeUser {
         if (isNew(volume)) {
             format(volume, "");
         }
-        mount(volume);
+        Optional<LoopWrites.DeviceLog> log = store.changes(volume).isNeeded() ? openLog() : Optional.empty();
+        if (log.isEmpty()) {
+            store.changes(volume).forget();
+        }
+        String device = mountLogged(volume, log);
         try {
-            String device =
-                    loopDevice(volume).orElseThrow(() -> new IOException("The volume's loop device is missing."));
             programs.output("losetup", "--set-capacity", device);
             if (VolumeStore.isShared(volume)) {
                 programs.output("losetup", "--direct-io=on", device);
@@ -119,6 +125,35 @@ public final class VolumeMounts implements VolumeUser {
             mountNext(volumes.subList(1, volumes.size()), work);
         } finally {
             programs.output(onHost("umount", directory));
+        }
+    }
+
+    /** Returns the loop device. The tracker must not ask the log before that is known. */
+    private String mountLogged(VolumeItem volume, Optional<LoopWrites.DeviceLog> log) throws IOException {
+        ChangeTracker tracker = store.changes(volume);
+        synchronized (tracker) {
+            if (log.isPresent()) {
+                tracker.opened(log.get());
+            }
+            mount(volume);
+            try {
+                String device =
+                        loopDevice(volume).orElseThrow(() -> new IOException("The volume's loop device is missing."));
+                log.ifPresent(opened -> opened.narrowTo(device));
+                return device;
+            } catch (IOException e) {
+                programs.tryRun(onHost("umount", mountPoint(volume).toString()));
+                throw e;
+            }
+        }
+    }
+
+    private Optional<LoopWrites.DeviceLog> openLog() {
+        try {
+            return Optional.of(writes.open());
+        } catch (IOException e) {
+            LOG.warn("cannot track the writes to volumes, so each copy reads all data: {}", e.getMessage());
+            return Optional.empty();
         }
     }
 
@@ -154,7 +189,7 @@ public final class VolumeMounts implements VolumeUser {
                     label,
                     "-p",
                     prototype.toString(),
-                    store.path(volume).toString());
+                    store.pathToOverwrite(volume).toString());
         } finally {
             Files.delete(prototype);
         }
@@ -217,22 +252,47 @@ public final class VolumeMounts implements VolumeUser {
     }
 
     @Override
-    public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
-        for (VolumeItem volume : volumes) {
-            if (!store.backend(volume).hasInstantSnapshots()) {
-                store.snapshotQuiet(volume, id); // a first pass, to keep the freeze short
-            }
+    public void logWrites(VolumeItem volume) throws IOException {
+        Optional<String> device = loopDevice(volume);
+        Optional<LoopWrites.DeviceLog> log = device.flatMap(_ -> openLog());
+        if (log.isPresent()) {
+            log.get().narrowTo(device.orElseThrow());
+            store.changes(volume).opened(log.get());
         }
-        whileMounted(volumes, () -> snapshotWhileFrozen(volumes, id));
     }
 
-    private void snapshotWhileFrozen(List<VolumeItem> volumes, String id) throws IOException {
+    @Override
+    public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+        try (LiveSnapshot snapshot = new LiveSnapshot(store, volumes, id)) {
+            snapshot.begin();
+            freezeAfter(volumes, snapshot::catchUp, snapshot::finish);
+        }
+    }
+
+    @Override
+    public void pauseWrites(List<VolumeItem> volumes, WritePause.Round round) throws IOException {
+        freezeAfter(volumes, round, round::copy);
+    }
+
+    /** A freeze writes out the page cache while it blocks the guest, so the rounds before it empty the cache. */
+    private void freezeAfter(List<VolumeItem> volumes, WritePause.Round round, MountedWork frozen) throws IOException {
+        whileMounted(volumes, () -> {
+            WritePause.Round.converge(() -> {
+                for (VolumeItem volume : volumes) {
+                    programs.output(
+                            onHost("sync", "--file-system", mountPoint(volume).toString()));
+                }
+                return round.copy();
+            });
+            whileFrozen(volumes, frozen);
+        });
+    }
+
+    private void whileFrozen(List<VolumeItem> volumes, MountedWork work) throws IOException {
         List<List<String>> thaw = fsfreeze("--unfreeze", volumes);
         try (FreezeGuard _ = FreezeGuard.start(fsfreeze("--freeze", volumes), thaw, tasks)) {
             try {
-                for (VolumeItem volume : volumes) {
-                    store.snapshotQuiet(volume, id);
-                }
+                work.run();
             } finally {
                 thaw.forEach(command -> programs.tryRun(command.toArray(String[]::new)));
             }

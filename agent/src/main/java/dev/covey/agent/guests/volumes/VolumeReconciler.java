@@ -5,15 +5,18 @@ import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.MigrationItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,6 +131,13 @@ public final class VolumeReconciler implements StepLoop.Step {
                     .map(VolumeItem::getImage)
                     .collect(Collectors.toSet()));
         }
+        for (VolumeItem volume : wanted.values()) {
+            Path files = store.records(volume.getCopy()).containerFiles();
+            if (Files.exists(files)) {
+                warnings.add("The files of a container that failed over are in %s, until volume '%s' is deleted."
+                        .formatted(files, volume.getName()));
+            }
+        }
         replicator.sendDue(now);
         report.warnings(PREFIX, warnings);
         report.items(
@@ -172,13 +182,23 @@ public final class VolumeReconciler implements StepLoop.Step {
                     && now - lastDated.getOrDefault(volume.getCopy(), now - DATE_INTERVAL.toNanos())
                             >= DATE_INTERVAL.toNanos()) {
                 lastDated.put(volume.getCopy(), now);
-                inBackground(volume.getCopy(), () -> dateIfOpen(volume), () -> false);
+                inBackground(volume.getCopy(), () -> maintain(volume), () -> false);
             }
         }
     }
 
-    private void dateIfOpen(VolumeItem volume) {
+    /** Dates an open volume, and stops tracking the changes that nobody needs. */
+    private void maintain(VolumeItem volume) {
         try {
+            boolean migrating = desired.get(InstanceReconciler.PREFIX + volume.getInstance())
+                    .filter(item -> item.getInstance().getMigration().getPhase() != MigrationItem.Phase.ENDED)
+                    .isPresent();
+            boolean replicated = desired.get(PREFIX + volume.getId())
+                    .filter(item -> !item.getVolume().hasReplication())
+                    .isEmpty();
+            if (!migrating && !replicated && !store.isBusy(volume)) {
+                store.changes(volume).dropVersions();
+            }
             if (store.isOpen(volume)) {
                 store.records(volume.getCopy()).dated(clusterMillis.getAsLong());
             }
@@ -277,8 +297,12 @@ public final class VolumeReconciler implements StepLoop.Step {
             status.setReplicatedMillis(store.records(volume.getCopy()).dataMillis())
                     .setRecentStart(start.at(now));
         }
+        DiskSpace pool = store.poolSpace().getOrDefault(volume.getPool(), new DiskSpace(0, 0));
         return status.setState(ItemStatus.State.ACTIVE)
+                .setPoolUsedBytes(pool.totalBytes() - pool.freeBytes())
+                .setPoolTotalBytes(pool.totalBytes())
                 .setWhy(replicator.failure(volume))
+                .setVerifiedMillis(replicator.verifiedMillis(volume))
                 .setOpen(mayBeOpen(volume))
                 .build();
     }

@@ -3,15 +3,16 @@ package dev.covey.agent.guests.volumes;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.wire.v1.PoolItem;
 import dev.covey.wire.v1.VolumeCopies;
 import dev.covey.wire.v1.VolumeCopy;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -75,13 +76,22 @@ record VolumeRecords(Path directory) {
         updateIdentity(old -> CopyIdentities.dated(old, millis));
     }
 
-    /** Returns whether the copy is or was the volume itself. It then never takes a replica's update again. */
+    /** Returns whether the copy is the volume itself, or was until a failover. It then takes no update. */
     boolean isPromoted() {
         return identity().getCopiesList().stream().anyMatch(entry -> entry.getRole() != VolumeCopy.Role.REPLICA);
     }
 
+    Path containerFiles() {
+        return directory.resolve("container-files.tar");
+    }
+
     Path firmwareVariables() {
         return directory.resolve("uefi");
+    }
+
+    /** Returns whether {@link #finishPending} would write to the disk. */
+    boolean hasPendingWrites() {
+        return isRollingBack() || Files.exists(directory.resolve("journal"));
     }
 
     boolean isRollingBack() {
@@ -102,13 +112,48 @@ record VolumeRecords(Path directory) {
         SecretFile.delete(directory.resolve("snapshot"));
     }
 
-    /** Returns the file that collects a replica's update: pairs of an offset and a block. */
-    Path incomingJournal() {
+    /** Returns the file of the copy's {@link ChangeTracker}. */
+    Path version() {
+        return directory.resolve("version");
+    }
+
+    /** Returns the file of the {@link ReplicaScrubber}. */
+    Path scrub() {
+        return directory.resolve("scrub");
+    }
+
+    /** Returns the scratch file of an {@link OutgoingUpdate}. */
+    Path spool() {
+        return directory.resolve("spool");
+    }
+
+    private Path incomingJournal() {
         return directory.resolve("journal.new");
+    }
+
+    private Path ranges() {
+        return directory.resolve("ranges");
+    }
+
+    /**
+     * Begins to collect a replica's update. The journal itself is one byte, which stands for the file of ranges.
+     * Release 0.1.0 deletes such a journal, so ranges from before a downgrade are never applied after it.
+     */
+    RangeStream beginJournal() throws IOException {
+        Files.write(incomingJournal(), new byte[1]);
+        return new RangeStream(new DataOutputStream(
+                new BufferedOutputStream(DiskReserve.newOutputStream(ranges()), DiskFiles.BLOCK_BYTES)));
+    }
+
+    /** Deletes what an update has collected. No committed update may be pending. */
+    void discardJournal() throws IOException {
+        DurableFiles.delete(incomingJournal());
+        Files.deleteIfExists(ranges());
     }
 
     void syncIncomingJournal() throws IOException {
         if (Files.exists(incomingJournal())) {
+            DurableFiles.sync(ranges());
             DurableFiles.sync(incomingJournal());
             DurableFiles.syncParent(incomingJournal());
         }
@@ -140,16 +185,26 @@ record VolumeRecords(Path directory) {
         }
     }
 
-    private static void replay(Path journal, Path disk) throws IOException {
+    private void replay(Path journal, Path disk) throws IOException {
+        try (DiskWriter target = new DiskWriter(disk)) {
+            if (Files.size(journal) == 1) {
+                RangeStream.read(ranges(), DiskFiles.size(disk), target);
+            } else {
+                replayBlocks(journal, target);
+            }
+            target.sync();
+        }
+    }
+
+    /** Release 0.1.0 leaves pairs of an offset and a block. */
+    private static void replayBlocks(Path journal, DiskSink target) throws IOException {
         byte[] block = new byte[DiskFiles.BLOCK_BYTES];
-        try (DataInputStream in = new DataInputStream(Files.newInputStream(journal));
-                FileChannel target = FileChannel.open(disk, StandardOpenOption.WRITE)) {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(journal))) {
             for (long left = Files.size(journal) / (Long.BYTES + block.length); left > 0; left--) {
                 long offset = in.readLong();
                 in.readFully(block);
-                DiskFiles.write(target, offset, block, Long.MAX_VALUE);
+                target.write(offset, block, block.length);
             }
-            target.force(true);
         }
     }
 

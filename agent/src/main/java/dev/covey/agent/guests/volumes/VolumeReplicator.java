@@ -1,10 +1,14 @@
 package dev.covey.agent.guests.volumes;
 
 import com.google.protobuf.ByteString;
+import dev.covey.agent.guests.changes.ChangeTracker;
+import dev.covey.agent.guests.changes.UnknownChangesException;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.transfer.TransferClient;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.requests.TaskException;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.task.CloseStack;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.TransferEndpoint;
@@ -13,6 +17,7 @@ import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -24,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots of volumes to their {@link ReplicaReceiver}s on schedule, one {@link ReplicationGroup} at a time. It
- * needs no master. Thread-safe.
+ * Sends the changes of volumes to their {@link ReplicaReceiver}s on schedule, one {@link ReplicationGroup} at a time.
+ * It needs no master. Thread-safe.
  */
 public final class VolumeReplicator {
     /** How long a transfer may carry no data. */
@@ -39,16 +44,30 @@ public final class VolumeReplicator {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
+    /** With {@link #SCRUB_BYTES}, a worker checks about 500 GiB a day. */
+    private static final Duration SCRUB_INTERVAL = Duration.ofSeconds(5);
+
+    private static final long SCRUB_BYTES = 32 << 20;
+
+    /** Leaves the disks to the guests after a boot. */
+    private static final Duration FIRST_SCRUB_DELAY = Duration.ofMinutes(10);
+
     private final DesiredState desired;
     private final VolumeStore store;
     private final Connector connector;
     private final Clock clock;
     private final TaskRunner tasks;
+    private final ReplicaScrubber scrubber;
     private final Map<Schedule, Long> due = new ConcurrentHashMap<>();
     private final Map<Schedule, Failure> failures = new ConcurrentHashMap<>();
 
     /** The ids of the volumes that are being sent. */
     private final Set<String> sending = new HashSet<>();
+
+    /** When the next slice of the scrub is due, and whose turn it is. For the thread that calls {@link #sendDue}. */
+    private long scrubDue;
+
+    private int scrubTurn;
 
     /** Opens connections to other workers, as {@link TransferClient#open} does. */
     @FunctionalInterface
@@ -75,6 +94,8 @@ public final class VolumeReplicator {
         this.connector = connector;
         this.clock = clock;
         this.tasks = tasks;
+        this.scrubber = new ReplicaScrubber(store, connector, clock);
+        this.scrubDue = clock.nanos() + FIRST_SCRUB_DELAY.toNanos();
     }
 
     /** Starts the replications that are due. */
@@ -87,14 +108,71 @@ public final class VolumeReplicator {
             if (now - due.computeIfAbsent(Schedule.of(group), _ -> now + FIRST_DELAY.toNanos()) >= 0
                     && tryClaim(group)) {
                 tasks.executeHeavy(() -> {
-                    try {
-                        sendClaimed(group);
+                    try (Claim claim = new Claim(group)) {
+                        claim.send();
                     } catch (IOException e) {
                         LOG.warn("cannot replicate the volumes {}: {}", group.names(), e.toString());
                     }
                 });
             }
         }
+        if (now - scrubDue >= 0) {
+            scrubDue = now + SCRUB_INTERVAL.toNanos();
+            scrubNext(groups);
+        }
+    }
+
+    private void scrubNext(List<ReplicationGroup> groups) {
+        List<ReplicationGroup> waiting = groups.stream()
+                .filter(group -> !failures.containsKey(Schedule.of(group)))
+                .flatMap(group -> group.volumes().stream())
+                .filter(scrubber::isDue)
+                .map(volume -> new ReplicationGroup(List.of(volume)))
+                .toList();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        ReplicationGroup next = waiting.get(Math.floorMod(scrubTurn++, waiting.size()));
+        if (tryClaim(next)) {
+            tasks.executeHeavy(() -> {
+                try (Claim _ = new Claim(next)) {
+                    scrubber.compareSlice(next.volumes().getFirst(), SCRUB_BYTES);
+                } catch (IOException | ProblemException e) {
+                    LOG.debug("cannot check the replica of {}", next.names(), e);
+                }
+            });
+        }
+    }
+
+    /** Compares all of a volume with its replica now, and repairs the replica. Blocks; throws if they differed. */
+    void verify(VolumeItem volume) throws IOException {
+        try (Claim claim = claim(volume)) {
+            claim.send();
+            scrubber.restart(volume);
+        }
+        boolean complete = false;
+        while (!complete) {
+            try (Claim claim = claim(volume)) {
+                complete = scrubber.compareSlice(volume, Long.MAX_VALUE);
+                // The scheduled replications would rarely find the group free.
+                if (complete || clock.nanos() - due.getOrDefault(Schedule.of(claim.group), clock.nanos()) >= 0) {
+                    claim.send();
+                }
+            } catch (UnknownChangesException e) {
+                store.changes(volume).forget();
+                send(volume); // which compares everything
+                return;
+            }
+        }
+        String warning = scrubber.progress(volume).warning();
+        if (!warning.isEmpty()) {
+            throw new IOException(warning);
+        }
+    }
+
+    /** Returns when all of a volume was last compared with its replica, in milliseconds; 0 if it never was. */
+    long verifiedMillis(VolumeItem volume) {
+        return volume.hasReplication() ? scrubber.progress(volume).finishedMillis() : 0;
     }
 
     private List<ReplicationGroup> readyGroups() {
@@ -113,8 +191,8 @@ public final class VolumeReplicator {
         for (ReplicationGroup group : readyGroups()) {
             left.add(group);
             tasks.executeHeavy(() -> {
-                try {
-                    send(group);
+                try (Claim claim = claim(group)) {
+                    claim.send();
                 } catch (IOException e) {
                     LOG.warn("cannot replicate the volumes {}: {}", group.names(), e.toString());
                 } finally {
@@ -127,31 +205,39 @@ public final class VolumeReplicator {
         }
     }
 
-    /** Returns why the last replication of a volume's group failed; empty if it did not. */
+    /** Returns why the last replication of a volume's group failed, or what the scrub has found; else empty. */
     String failure(VolumeItem volume) {
         return failures.entrySet().stream()
                 .filter(each -> each.getKey().copies().contains(volume.getCopy()))
                 .map(each -> each.getValue().why())
                 .findFirst()
-                .orElse("");
+                .orElseGet(() ->
+                        volume.hasReplication() ? scrubber.progress(volume).warning() : "");
     }
 
     /** Updates the replicas of a volume's group now, after a replication that is in progress. Blocks. */
     void send(VolumeItem volume) throws IOException {
-        send(ReplicationGroup.all(desired).stream()
+        try (Claim claim = claim(volume)) {
+            claim.send();
+        }
+    }
+
+    /** Waits until nobody replicates a volume's group. The caller must hold none of the volumes' locks. */
+    public Claim claim(VolumeItem volume) throws IOException {
+        return claim(ReplicationGroup.all(desired).stream()
                 .filter(group -> group.ids().contains(volume.getId()))
                 .findFirst()
                 .orElseThrow(() -> new IOException("The volume is not replicated.")));
     }
 
-    private void send(ReplicationGroup group) throws IOException {
+    private Claim claim(ReplicationGroup group) throws IOException {
         while (!tryClaim(group)) {
             TaskRunner.pause(POLL_INTERVAL);
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("This worker is shutting down.");
             }
         }
-        sendClaimed(group);
+        return new Claim(group);
     }
 
     private synchronized boolean tryClaim(ReplicationGroup group) {
@@ -162,29 +248,101 @@ public final class VolumeReplicator {
         group.ids().forEach(sending::remove);
     }
 
-    private void sendClaimed(ReplicationGroup group) throws IOException {
-        Schedule schedule = Schedule.of(group);
-        due.put(schedule, clock.nanos() + group.interval().toNanos());
-        boolean accepted = false;
-        try {
-            List<VolumeItem> left = group.volumes();
-            while (!left.isEmpty()) {
-                // Connecting first spares the guest a snapshot while the other worker is offline.
-                try (TransferChannel channel = connector.open(group.target(), request(left))) {
-                    accepted = true;
-                    // A first copy can take hours, and must not show a connection error meanwhile.
-                    failures.computeIfPresent(schedule, (_, last) -> last.accepted() ? last : null);
-                    int taken = channel.lastReply().getTakesFurtherVolumes() ? left.size() : 1;
-                    sendSnapshot(left.subList(0, taken), channel);
-                    left = left.subList(taken, left.size());
+    /** The sole right to update a group's replicas, until it is closed. For one thread. */
+    public final class Claim implements AutoCloseable {
+        private final ReplicationGroup group;
+        private final Schedule schedule;
+        private boolean accepted;
+
+        private Claim(ReplicationGroup group) {
+            this.group = group;
+            this.schedule = Schedule.of(group);
+        }
+
+        private void send() throws IOException {
+            send(connector, store.pauseOf(group.volumes()), (_, _) -> {});
+        }
+
+        /** Updates the replicas, and returns the bytes of data that it has sent. Blocks. */
+        public long send(Connector through, WritePause pause, BlockSync.Progress progress) throws IOException {
+            due.put(schedule, clock.nanos() + group.interval().toNanos());
+            accepted = false;
+            try {
+                long sent;
+                try {
+                    sent = sendChanges(through, pause, progress);
+                } catch (UnknownChangesException e) {
+                    sent = sendSnapshots(through, progress);
+                }
+                failures.remove(schedule);
+                return sent;
+            } catch (IOException e) {
+                failures.put(schedule, new Failure("Replication failed. " + TaskException.reason(e), accepted));
+                due.put(
+                        schedule,
+                        clock.nanos()
+                                + Math.min(
+                                        RETRY_INTERVAL.toNanos(),
+                                        group.interval().toNanos()));
+                throw e;
+            }
+        }
+
+        /** Connecting first spares the guest a pause while the other worker is offline. */
+        private TransferChannel open(Connector through, TransferRequest.Builder request) throws IOException {
+            TransferChannel channel = through.open(group.target(), request);
+            accepted = true;
+            // A first copy can take hours, and must not show a connection error meanwhile.
+            failures.computeIfPresent(schedule, (_, last) -> last.accepted() ? last : null);
+            channel.readTimeout(STALL_TIMEOUT);
+            return channel;
+        }
+
+        private long sendChanges(Connector through, WritePause pause, BlockSync.Progress progress) throws IOException {
+            List<VolumeItem> volumes = group.volumes();
+            try (CloseStack open = new CloseStack()) {
+                List<ChangeTracker.Cursor> cursors = new ArrayList<>();
+                for (VolumeItem volume : volumes) {
+                    cursors.add(open.add(store.follow(volume)));
+                }
+                TransferChannel channel =
+                        open.add(open(through, request(volumes).setIncremental(true)));
+                return channel.lastReply().getReplicasCount() == volumes.size()
+                        ? open.add(new OutgoingUpdate(store, volumes, channel, progress))
+                                .send(cursors, pause)
+                        : sendSnapshots(volumes, channel, through, progress);
+            }
+        }
+
+        private long sendSnapshots(Connector through, BlockSync.Progress progress) throws IOException {
+            try (TransferChannel channel = open(through, request(group.volumes()))) {
+                return sendSnapshots(group.volumes(), channel, through, progress);
+            }
+        }
+
+        /** Compares entire snapshots. A worker of release 0.1.0 takes one volume on each connection. */
+        private long sendSnapshots(
+                List<VolumeItem> volumes, TransferChannel channel, Connector through, BlockSync.Progress progress)
+                throws IOException {
+            int taken = channel.lastReply().getTakesFurtherVolumes() ? volumes.size() : 1;
+            long sent = 0;
+            try (VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(volumes.subList(0, taken))) {
+                for (VolumeItem volume : snapshot.volumes()) {
+                    store.changes(volume).dropVersions();
+                    sent += BlockSync.send(snapshot.path(volume), volume.getSize(), channel, progress);
                 }
             }
-            failures.remove(schedule);
-        } catch (IOException e) {
-            failures.put(schedule, new Failure("Replication failed. " + TaskException.reason(e), accepted));
-            due.put(schedule, clock.nanos() + RETRY_INTERVAL.toNanos());
-            throw e;
-        } finally {
+            List<VolumeItem> left = volumes.subList(taken, volumes.size());
+            if (!left.isEmpty()) {
+                try (TransferChannel next = open(through, request(left))) {
+                    sent += sendSnapshots(left, next, through, progress);
+                }
+            }
+            return sent;
+        }
+
+        @Override
+        public void close() {
             release(group);
         }
     }
@@ -196,14 +354,5 @@ public final class VolumeReplicator {
                 .addAllFurtherVolumes(
                         volumes.stream().skip(1).map(VolumeItem::getId).toList())
                 .setFirmwareVariables(ByteString.copyFrom(store.firmwareVariables(volumes.getFirst())));
-    }
-
-    private void sendSnapshot(List<VolumeItem> volumes, TransferChannel channel) throws IOException {
-        try (VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(volumes)) {
-            channel.readTimeout(STALL_TIMEOUT);
-            for (VolumeItem volume : volumes) {
-                BlockSync.send(snapshot.path(volume), volume.getSize(), channel, (_, _) -> {});
-            }
-        }
     }
 }

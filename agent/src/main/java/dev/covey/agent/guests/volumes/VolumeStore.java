@@ -1,20 +1,27 @@
 package dev.covey.agent.guests.volumes;
 
+import dev.covey.agent.guests.changes.ChangeTracker;
+import dev.covey.agent.guests.changes.UnknownChangesException;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.v1.PoolItem;
+import dev.covey.wire.v1.VolumeCopy;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,10 +49,12 @@ public final class VolumeStore {
     private final Path directory;
     private final HostPrograms programs;
     private final IdGenerator ids;
-    private final ReplicaUpdates updates;
+    private final AtomicUpdates updates;
     private final List<VolumeUser> users = new CopyOnWriteArrayList<>();
     private final Map<PoolItem, VolumeBackend> backends = new ConcurrentHashMap<>();
+    private final Map<PoolItem, DiskSpace> poolSpace = new ConcurrentHashMap<>();
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
+    private final Map<String, ChangeTracker> trackers = new ConcurrentHashMap<>();
     private final Map<String, Long> readyBytes = new ConcurrentHashMap<>();
     private final Map<String, Failure> failures = new ConcurrentHashMap<>();
 
@@ -84,7 +93,7 @@ public final class VolumeStore {
         this.directory = directory.toAbsolutePath();
         this.programs = programs;
         this.ids = ids;
-        this.updates = new ReplicaUpdates(this.directory, this::records);
+        this.updates = new AtomicUpdates(this.directory, this::records);
     }
 
     /** Returns whether the default pool of a store in this directory holds any volume. */
@@ -111,6 +120,11 @@ public final class VolumeStore {
         return backends.computeIfAbsent(pool, this::open);
     }
 
+    /** Returns the last figures of the {@link PoolMonitor}, which alone changes them. */
+    Map<PoolItem, DiskSpace> poolSpace() {
+        return poolSpace;
+    }
+
     /** Several nodes may share a machine, so each has its own folder or prefix in a local pool. */
     private VolumeBackend open(PoolItem pool) {
         return switch (pool.getDriver()) {
@@ -132,9 +146,83 @@ public final class VolumeStore {
         };
     }
 
-    /** Returns the file or block device of a volume. */
+    /** Returns the file or block device of a volume, to read it or to give it to a guest. */
     public Path path(VolumeItem volume) {
         return backend(volume).path(volume.getCopy());
+    }
+
+    /** The same for the agent's own writes. The next replication compares the entire volume. */
+    public Path pathToOverwrite(VolumeItem volume) throws IOException {
+        changes(volume).forget();
+        return path(volume);
+    }
+
+    /** Returns the tracker of a volume's changes. */
+    public ChangeTracker changes(VolumeItem volume) {
+        return trackers.computeIfAbsent(
+                volume.getCopy(),
+                copy -> new ChangeTracker(path(volume), records(copy).version(), newVersion()));
+    }
+
+    String newVersion() {
+        return HexFormat.of().formatHex(ids.secret(16));
+    }
+
+    /**
+     * Returns a cursor for a volume's changes from now on, which the caller must close.
+     *
+     * @throws UnknownChangesException if this worker cannot see the writes of the guest that has the volume open
+     */
+    public ChangeTracker.Cursor follow(VolumeItem volume) throws IOException {
+        try (Locks _ = lock(List.of(volume))) {
+            requireReady(volume);
+            ChangeTracker tracker = changes(volume);
+            if (!tracker.isLogging()) {
+                beginTracking(volume, tracker);
+            }
+            return tracker.cursor();
+        }
+    }
+
+    private void beginTracking(VolumeItem volume, ChangeTracker tracker) throws IOException {
+        Optional<VolumeUser> user = userOf(volume);
+        if (user.isEmpty()) {
+            tracker.closed();
+            return;
+        }
+        tracker.forget();
+        user.get().logWrites(volume);
+        if (!tracker.isLogging() && isOpen(volume)) {
+            throw new UnknownChangesException();
+        }
+    }
+
+    /** Returns the pause for the volumes of one guest, or of containers that share some. It takes their locks. */
+    public WritePause pauseOf(List<VolumeItem> volumes) {
+        return round -> {
+            try (Locks _ = lock(volumes)) {
+                Map<VolumeUser, List<VolumeItem>> open = byUser(volumes);
+                if (open.size() > 1) {
+                    throw new IOException("Another instance has not closed one of the volumes yet.");
+                }
+                if (open.isEmpty()) {
+                    round.copy();
+                }
+                for (Map.Entry<VolumeUser, List<VolumeItem>> each : open.entrySet()) {
+                    each.getKey().pauseWrites(each.getValue(), round);
+                }
+            }
+        };
+    }
+
+    private Map<VolumeUser, List<VolumeItem>> byUser(List<VolumeItem> volumes) throws IOException {
+        Map<VolumeUser, List<VolumeItem>> open = new LinkedHashMap<>();
+        for (VolumeItem volume : volumes) {
+            userOf(volume)
+                    .ifPresent(user ->
+                            open.computeIfAbsent(user, _ -> new ArrayList<>()).add(volume));
+        }
+        return open;
     }
 
     VolumeRecords records(String copy) {
@@ -167,6 +255,18 @@ public final class VolumeStore {
         return isShared(volume)
                 ? Path.of(path(volume) + ".uefi")
                 : records(volume.getCopy()).firmwareVariables();
+    }
+
+    /**
+     * Returns where to keep the own files of the container that used a volume, if a failover has left this copy behind
+     * and they are not there yet. The file is deleted with the copy.
+     */
+    public Optional<Path> unsavedContainerFiles(VolumeItem used) {
+        VolumeRecords records = records(used.getCopy());
+        boolean superseded = records.identity().getCopiesList().stream()
+                .anyMatch(entry -> entry.getRole() == VolumeCopy.Role.SUPERSEDED
+                        && entry.getVolume().equals(used.getId()));
+        return Optional.of(records.containerFiles()).filter(file -> superseded && !Files.exists(file));
     }
 
     /** Returns the directory at which a volume is mounted for a moment. */
@@ -276,10 +376,11 @@ public final class VolumeStore {
                 backend.inspect(true);
             }
             if (backend.exists(copy) || create(volume, images)) {
-                backend.grow(copy, volume.getSize());
-                records(copy).finishPending(backend, copy);
+                changes(volume).grow(() -> backend.grow(copy, volume.getSize()));
+                finishPending(volume);
                 if (!readyBytes.containsKey(copy)) {
-                    DurableFiles.delete(records(copy).incomingJournal());
+                    records(copy).discardJournal();
+                    DurableFiles.delete(records(copy).spool());
                     deleteTemporarySnapshots(backend, copy);
                 }
                 readyBytes.put(copy, DiskFiles.size(backend.path(copy)));
@@ -304,6 +405,7 @@ public final class VolumeStore {
                     "Its data is missing from %s. Covey never replaces it with an empty disk.".formatted(path(volume)));
         }
         records(volume.getCopy()).dated(0);
+        changes(volume).forget();
         if (volume.getImage().isEmpty()) {
             backend(volume).create(volume.getCopy(), volume.getSize(), _ -> {});
             return true;
@@ -330,6 +432,10 @@ public final class VolumeStore {
         try (Locks _ = lock(List.of(VolumeItem.newBuilder().setCopy(copy).build()))) {
             readyBytes.remove(copy);
             failures.remove(copy);
+            ChangeTracker tracker = trackers.remove(copy);
+            if (tracker != null) {
+                tracker.forget();
+            }
             Optional<PoolItem> pool = records(copy).pool();
             if (pool.isPresent() && (ordered || !pool.get().getDriver().equals("shared"))) {
                 backend(pool.get()).delete(copy);
@@ -342,17 +448,14 @@ public final class VolumeStore {
     /** Takes a snapshot of one instance's volumes, all at the same moment, even while it runs. */
     public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
         try (Locks _ = lock(volumes)) {
-            Map<VolumeUser, List<VolumeItem>> open = new LinkedHashMap<>();
+            requireRoomForCopies(volumes);
+            Map<VolumeUser, List<VolumeItem>> open = byUser(volumes);
             for (VolumeItem volume : volumes) {
-                requireReady(volume);
                 backend(volume).deleteSnapshot(volume.getCopy(), id);
                 if (!id.startsWith(TEMPORARY)) {
                     records(volume.getCopy()).beginSnapshot(id);
                 }
-                Optional<VolumeUser> user = userOf(volume);
-                if (user.isPresent()) {
-                    open.computeIfAbsent(user.get(), _ -> new ArrayList<>()).add(volume);
-                } else {
+                if (open.values().stream().noneMatch(some -> some.contains(volume))) {
                     snapshotQuiet(volume, id);
                 }
             }
@@ -366,6 +469,21 @@ public final class VolumeStore {
         } catch (IOException e) {
             new TemporarySnapshot(this, volumes, id).close();
             throw e;
+        }
+    }
+
+    /** Volumes are sparse, so a snapshot that filled their disk would fail the writes of all guests on it. */
+    private void requireRoomForCopies(List<VolumeItem> volumes) throws IOException {
+        Map<PoolItem, Long> needed = new HashMap<>();
+        for (VolumeItem volume : volumes) {
+            requireReady(volume);
+            if (!backend(volume).hasInstantSnapshots()) {
+                long bytes = needed.merge(volume.getPool(), DiskFiles.dataBytes(path(volume)), Long::sum);
+                if (!DiskReserve.hasRoom(path(volume), bytes)) {
+                    throw new IOException("The pool of volume '%s' lacks the %d MiB for a snapshot. Free space there."
+                            .formatted(volume.getName(), bytes >> 20));
+                }
+            }
         }
     }
 
@@ -396,19 +514,19 @@ public final class VolumeStore {
         return file;
     }
 
-    /** Returns a closed volume to a snapshot's data. Its size and all its snapshots stay. */
-    void rollBack(VolumeItem volume, String id) throws IOException {
-        try (Locks _ = lock(List.of(volume))) {
-            requireReady(volume);
-            if (isOpen(volume)) {
-                throw new IOException("An instance has the volume open. Stop it first.");
+    /** Returns closed volumes to a snapshot's data, all or none. Their sizes and all their snapshots stay. */
+    void rollBack(List<VolumeItem> volumes, String id) throws IOException {
+        try (Locks _ = lock(volumes)) {
+            for (VolumeItem volume : volumes) {
+                requireReady(volume);
+                if (isOpen(volume)) {
+                    throw new IOException("An instance has the volume open. Stop it first.");
+                }
+                if (!backend(volume).snapshots(volume.getCopy()).contains(id)) {
+                    throw new IOException("The snapshot's data is missing on this worker.");
+                }
             }
-            String copy = volume.getCopy();
-            if (!backend(volume).snapshots(copy).contains(id)) {
-                throw new IOException("The snapshot's data is missing on this worker.");
-            }
-            records(copy).beginRollback(id);
-            finishPending(volume);
+            apply(volumes, () -> updates.commitRollback(copies(volumes), id));
         }
     }
 
@@ -419,15 +537,22 @@ public final class VolumeStore {
      * @param dataMillis the cluster time of the new data
      */
     void applyUpdate(List<VolumeItem> replicas, long dataMillis) throws IOException {
-        List<String> copies = replicas.stream().map(VolumeItem::getCopy).toList();
+        apply(replicas, () -> updates.commit(copies(replicas), dataMillis));
+    }
+
+    private static List<String> copies(List<VolumeItem> volumes) {
+        return volumes.stream().map(VolumeItem::getCopy).toList();
+    }
+
+    private void apply(List<VolumeItem> volumes, ChangeTracker.DiskWork commit) throws IOException {
         try {
-            updates.commit(copies, dataMillis);
+            commit.run();
             updates.distribute();
-            for (VolumeItem replica : replicas) {
-                finishPending(replica);
+            for (VolumeItem volume : volumes) {
+                finishPending(volume);
             }
         } catch (IOException | ProblemException e) {
-            copies.forEach(readyBytes::remove);
+            copies(volumes).forEach(readyBytes::remove);
             throw new IOException(TaskException.reason(e), e);
         }
     }
@@ -435,6 +560,9 @@ public final class VolumeStore {
     /** If this fails, the volume is unready until the reconciler has finished the work. */
     void finishPending(VolumeItem volume) throws IOException {
         try {
+            if (records(volume.getCopy()).hasPendingWrites()) {
+                changes(volume).forget();
+            }
             records(volume.getCopy()).finishPending(backend(volume), volume.getCopy());
         } catch (IOException e) {
             readyBytes.remove(volume.getCopy());

@@ -8,6 +8,7 @@ import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.VolumeItem;
 import dev.covey.wire.v1.VolumeRequest;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -21,23 +22,35 @@ public record VolumeTasks(DesiredState desired, VolumeStore store, VolumeReplica
 
     private int act(NodeRequest request, NodeReplyStream reply) throws IOException {
         VolumeRequest what = request.getVolume();
-        VolumeItem volume = desired.get(VolumeReconciler.PREFIX + what.getVolume())
-                .map(Item::getVolume)
-                .orElseThrow(() -> new IOException("The volume is not on this worker."));
+        List<VolumeItem> volumes = new ArrayList<>(List.of(assigned(what.getVolume())));
+        for (String id : what.getFurtherVolumesList()) {
+            volumes.add(assigned(id));
+        }
         reply.begun();
         switch (what.getActionCase()) {
-            case TAKE_SNAPSHOT -> store.snapshot(List.of(volume), what.getTakeSnapshot());
-            case DELETE_SNAPSHOT -> {
-                try (VolumeStore.Locks _ = store.lock(List.of(volume))) {
-                    store.finishPending(volume); // a rollback may still need it
-                    store.backend(volume).deleteSnapshot(volume.getCopy(), what.getDeleteSnapshot());
-                }
-            }
-            case ROLL_BACK -> store.rollBack(volume, what.getRollBack());
-            case REPLICATE -> replicator.send(volume);
+            case TAKE_SNAPSHOT -> store.snapshot(volumes, what.getTakeSnapshot());
+            case DELETE_SNAPSHOT -> deleteSnapshot(volumes, what.getDeleteSnapshot());
+            case ROLL_BACK -> store.rollBack(volumes, what.getRollBack());
+            case REPLICATE -> replicator.send(volumes.getFirst());
+            case VERIFY -> replicator.verify(volumes.getFirst());
             case ACTION_NOT_SET -> throw new IOException("The worker runs an older version of Covey.");
         }
         return 0;
+    }
+
+    private VolumeItem assigned(String id) throws IOException {
+        return desired.get(VolumeReconciler.PREFIX + id)
+                .map(Item::getVolume)
+                .orElseThrow(() -> new IOException("The volume is not on this worker."));
+    }
+
+    private void deleteSnapshot(List<VolumeItem> volumes, String id) throws IOException {
+        try (VolumeStore.Locks _ = store.lock(volumes)) {
+            for (VolumeItem volume : volumes) {
+                store.finishPending(volume); // a rollback may still need it
+                store.backend(volume).deleteSnapshot(volume.getCopy(), id);
+            }
+        }
     }
 
     private int inspect(NodeRequest request, NodeReplyStream reply) throws IOException {

@@ -15,4 +15,10 @@ public interface VolumeUser {
      * systems frozen where possible. The caller holds their locks.
      */
     void snapshot(List<VolumeItem> volumes, String id) throws IOException;
+
+    /** Gives the {@link ChangeTracker} of an open volume a log, if it can. The caller holds the volume's lock. */
+    void logWrites(VolumeItem volume) throws IOException;
+
+    /** Runs the rounds of a {@link WritePause} for open volumes. The caller holds their locks. */
+    void pauseWrites(List<VolumeItem> volumes, WritePause.Round round) throws IOException;
 }

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.volumes;
 
+import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Content;
@@ -91,12 +92,12 @@ final class ZfsBackend implements VolumeBackend {
     }
 
     @Override
-    public int usedPercent() throws IOException {
+    public DiskSpace space() throws IOException {
         long[] bytes = programs.output("zfs", "get", "-Hp", "-o", "value", "used,available", dataset)
                 .lines()
                 .mapToLong(Long::parseLong)
                 .toArray();
-        return (int) (100.0 * bytes[0] / (bytes[0] + bytes[1]));
+        return new DiskSpace(bytes[1], bytes[0] + bytes[1]);
     }
 
     @Override

@@ -18,6 +18,11 @@ public record DiskSpace(long freeBytes, long totalBytes) {
         return new DiskSpace(path.toFile().getUsableSpace(), path.toFile().getTotalSpace());
     }
 
+    /** Returns how full it is, from 0 to 100. */
+    public int usedPercent() {
+        return totalBytes == 0 ? 0 : (int) (100 - 100.0 * freeBytes / totalBytes);
+    }
+
     /** A disk is full below 64 MB, and nearly full below its {@link DiskReserve}. */
     public Optional<HostAlert> alert() {
         String free = freeBytes / MB + " MB are free.";

@@ -71,8 +71,13 @@ public final class PlannedDeparture {
      * @param shutDownInstances blocks until the instances have stopped and their volumes are replicated
      */
     public PlannedDeparture ofMachine(Runnable shutDownInstances) {
-        reconnectTimeout = RECONNECTION;
         announce(AbsenceKind.EVACUATION, EVACUATION);
+        return ofCluster(shutDownInstances);
+    }
+
+    /** Like {@link #ofMachine}, when all machines leave, so that nothing can move away. */
+    public PlannedDeparture ofCluster(Runnable shutDownInstances) {
+        reconnectTimeout = RECONNECTION;
         announce(AbsenceKind.SHUTDOWN, ANNOUNCEMENT);
         phases.add(new DeparturePhase(
                 shutDownInstances,

@@ -192,11 +192,7 @@ final class BlockSyncTest {
         VolumeStore store = prepared(volume);
         store.snapshot(List.of(volume), "s1");
         assertThat(prepared(volume).backend(volume).snapshots("v-0")).containsExactly("s1");
-        store.register(new VolumeUser() {
-            @Override
-            public boolean hasOpen(VolumeItem asked) {
-                return true;
-            }
+        store.register(new UntrackedGuest() {
 
             @Override
             public void snapshot(List<VolumeItem> volumes, String id) throws IOException {

@@ -30,7 +30,8 @@ final class CopyIdentitiesTest {
 
     @Test
     void anOlderAssignmentDoesNotUndoAPromotion() {
-        VolumeCopy promoted = copy("db", Role.PRIMARY, 1);
+        VolumeCopy promoted =
+                copy("db", Role.PRIMARY, 1).toBuilder().setFailovers(1).build();
 
         assertThat(after(
                                 copy("db", Role.REPLICA, 0),
@@ -40,6 +41,20 @@ final class CopyIdentitiesTest {
                                 copy("db", Role.PRIMARY, 0))
                         .getCopiesList())
                 .containsExactly(promoted);
+    }
+
+    @Test
+    void onlyALaterMigrationMakesAVolumeItsOwnReplica() {
+        VolumeCopy primary = copy("db", Role.PRIMARY, 1);
+        VolumeCopy migrated = copy("db", Role.REPLICA, 2);
+
+        assertThat(after(primary, migrated).getCopiesList()).containsExactly(migrated);
+        assertThat(after(
+                                primary,
+                                copy("db", Role.REPLICA, 1),
+                                migrated.toBuilder().setFailovers(1).build())
+                        .getCopiesList())
+                .containsExactly(primary);
     }
 
     @Test

@@ -2,49 +2,32 @@ package dev.covey.agent.guests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import dev.covey.agent.guests.instances.ImageFetcher;
+import dev.covey.agent.guests.changes.BlockSet;
+import dev.covey.agent.guests.changes.WriteLog;
 import dev.covey.agent.guests.transfer.TransferChannel;
-import dev.covey.agent.guests.transfer.TransferServer;
 import dev.covey.agent.platform.desired.DesiredState;
-import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.disk.DurableFiles;
-import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.task.TaskRunner;
-import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;
-import dev.covey.wire.SetHash;
-import dev.covey.wire.v1.InstanceItem;
-import dev.covey.wire.v1.Item;
-import dev.covey.wire.v1.ReplicationItem;
-import dev.covey.wire.v1.TransferEndpoint;
 import dev.covey.wire.v1.TransferRequest;
+import dev.covey.wire.v1.UpdateCommand;
 import dev.covey.wire.v1.VolumeCopy;
 import dev.covey.wire.v1.VolumeItem;
-import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,158 +35,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two workers with real files and a real connection. One instance has the volumes "data" and "log". */
+/** Replication of volumes that the test writes itself. */
 @Timeout(60)
-final class ReplicationTest {
-    private static final int BLOCK = DiskFiles.BLOCK_BYTES;
-    private static final List<String> VOLUMES = List.of("data", "log");
-    private static final TransferEndpoint TARGET =
-            TransferEndpoint.newBuilder().setNode("b").build();
-
-    private final TaskRunner tasks = new TaskRunner("test");
-    private final Path directory;
-    private final DesiredState onA = desired(
-            Stream.concat(VOLUMES.stream().map(ReplicationTest::primary), Stream.of(instance("db", "data", "log"))));
-    private final DesiredState onB = desired(VOLUMES.stream().map(ReplicationTest::replica));
-    private final VolumeStore a;
-    private final VolumeReplicator replicator;
-    private final List<CompletableFuture<Boolean>> served = new CopyOnWriteArrayList<>();
-
-    private VolumeStore b;
-    private ReplicaReceiver receiver;
-    private TransferServer.Handler handler = (node, request, channel) -> receiver.receive(node, request, channel);
-    private volatile long millis = 1000;
-    private String sender = "a";
-
-    /** The connection breaks when the sender has written this many bytes. */
-    private long bytesUntilCut = Long.MAX_VALUE;
-
+final class ReplicationTest extends ReplicationFixture {
     ReplicationTest(@TempDir Path directory) {
-        this.directory = directory;
-        a = boot("a", onA);
-        b = boot("b", onB);
-        receiver = new ReplicaReceiver(onB, b, () -> millis);
-        replicator = new VolumeReplicator(onA, a, this::open, Clock.system(), tasks);
-        VOLUMES.forEach(id -> identify(id, VolumeCopy.Role.REPLICA));
-    }
-
-    @AfterEach
-    void stop() {
-        tasks.close();
-    }
-
-    private static VolumeItem.Builder volume(String id) {
-        return VolumeItem.newBuilder().setId(id).setCopy(id).setSize(4L * BLOCK).setCreate(true);
-    }
-
-    private static Item primary(String id) {
-        return Item.newBuilder()
-                .setKey("volume/" + id)
-                .setVolume(volume(id)
-                        .setReplication(
-                                ReplicationItem.newBuilder().setTarget(TARGET).setIntervalSeconds(60)))
-                .build();
-    }
-
-    private static Item replica(String id) {
-        return Item.newBuilder()
-                .setKey("replica/" + id)
-                .setVolume(volume(id).setPrimaryNode("a"))
-                .build();
-    }
-
-    private static Item instance(String id, String... volumes) {
-        return Item.newBuilder()
-                .setKey("instance/" + id)
-                .setInstance(InstanceItem.newBuilder()
-                        .addAllVolumes(Stream.of(volumes)
-                                .map(each -> volume(each).build())
-                                .toList()))
-                .build();
-    }
-
-    private static DesiredState desired(Stream<Item> items) {
-        Map<String, Item> byKey = items.collect(Collectors.toMap(Item::getKey, item -> item));
-        DesiredState desired = new DesiredState();
-        assertThat(desired.replace(
-                        byKey,
-                        byKey.values().stream()
-                                .map(SetHash::of)
-                                .reduce(SetHash::xor)
-                                .orElseThrow()))
-                .isTrue();
-        return desired;
-    }
-
-    private VolumeStore boot(String worker, DesiredState desired) {
-        var store = new VolumeStore(
-                worker, directory.resolve(worker), new HostPrograms("/usr/bin:/bin"), IdGenerator.secure());
-        ImageFetcher none = new ImageFetcher() {
-            @Override
-            public Optional<Path> get(String digest, long bytes) {
-                return Optional.empty();
-            }
-
-            @Override
-            public void keepOnly(Set<String> digests) {}
-        };
-        desired.withPrefix("").items().values().stream()
-                .filter(Item::hasVolume)
-                .forEach(item -> store.prepare(item.getVolume(), none));
-        return store;
-    }
-
-    private void rebootB() {
-        b = boot("b", onB);
-        receiver = new ReplicaReceiver(onB, b, () -> millis);
-    }
-
-    private void identify(String id, VolumeCopy.Role role) {
-        VolumeCopy identity =
-                VolumeCopy.newBuilder().setCopy(id).setVolume(id).setRole(role).build();
-        b.records(id).updateIdentity(old -> CopyIdentities.updated(old, identity));
-    }
-
-    private TransferChannel open(TransferEndpoint target, TransferRequest.Builder request) throws IOException {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Socket client = new BreakingSocket();
-            client.connect(server.getLocalSocketAddress());
-            Socket accepted = server.accept();
-            TransferChannel incoming = new TransferChannel(accepted, accepted);
-            served.add(CompletableFuture.supplyAsync(() -> serve(request.build(), incoming), tasks::executeHeavy));
-            TransferChannel outgoing = new TransferChannel(client, client);
-            outgoing.awaitSuccess();
-            return outgoing;
-        }
-    }
-
-    private boolean serve(TransferRequest request, TransferChannel channel) {
-        try (channel) {
-            try {
-                handler.serve(sender, request, channel);
-            } catch (IOException e) {
-                channel.reply(TaskException.reason(e));
-            }
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    private final class BreakingSocket extends Socket {
-        @Override
-        public OutputStream getOutputStream() throws IOException {
-            return new FilterOutputStream(super.getOutputStream()) {
-                @Override
-                public void write(byte[] bytes, int offset, int length) throws IOException {
-                    out.write(bytes, offset, Math.clamp(bytesUntilCut, 0, length));
-                    bytesUntilCut -= length;
-                    if (bytesUntilCut < 0) {
-                        throw new IOException("power failure");
-                    }
-                }
-            };
-        }
+        super(directory, 4L * BLOCK);
     }
 
     /** Writes the number of a moment into both volumes, and replicates them by asking for one. */
@@ -232,7 +68,7 @@ final class ReplicationTest {
     @Test
     void instancesJoinTheirVolumesAlsoThroughASharedOne() {
         DesiredState desired = desired(Stream.concat(
-                Stream.of("u", "v", "w", "x", "y", "z").map(ReplicationTest::primary),
+                Stream.of("u", "v", "w", "x", "y", "z").map(this::primary),
                 Stream.of(
                         instance("1", "u", "v"),
                         instance("2", "w", "x"),
@@ -247,11 +83,7 @@ final class ReplicationTest {
     @Test
     void bothVolumesComeFromOneSnapshot() throws IOException {
         List<Integer> frozenTogether = new ArrayList<>();
-        a.register(new VolumeUser() {
-            @Override
-            public boolean hasOpen(VolumeItem volume) {
-                return true;
-            }
+        a.register(new UntrackedGuest() {
 
             @Override
             public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
@@ -355,5 +187,145 @@ final class ReplicationTest {
         assertThatThrownBy(() -> off.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         ofA.finish();
         off.join();
+    }
+
+    private static void write(Path disk, long offset) throws IOException {
+        try (DiskWriter writer = new DiskWriter(disk)) {
+            writer.write(offset, new byte[] {42}, 1);
+        }
+    }
+
+    /** Opens the first volume as a guest does, and returns the set to which the test adds its writes. */
+    private BlockSet openWithLog(AtomicBoolean overflowed) throws IOException {
+        BlockSet written = new BlockSet();
+        a.changes(volumes().getFirst()).opened(new WriteLog() {
+            @Override
+            public BlockSet take() throws IOException {
+                if (overflowed.get()) {
+                    throw new IOException("overflow");
+                }
+                return written;
+            }
+
+            @Override
+            public boolean hasEnded() {
+                return false;
+            }
+
+            @Override
+            public void close() {}
+        });
+        return written;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nothing, false",
+        "reboots, false",
+        "logged write, false",
+        "crash, true",
+        "overflow, true",
+        "volume edited, true",
+        "replica edited, true",
+        "rollback, true"
+    })
+    void everythingIsComparedOnlyIfTheChangesAreInDoubt(String event, boolean compared) throws IOException {
+        VolumeItem data = volumes().getFirst();
+        a.snapshot(volumes(), "s1");
+        replicate(1);
+
+        switch (event) {
+            case "reboots" -> {
+                rebootA();
+                rebootB();
+            }
+            case "logged write", "crash", "overflow" -> {
+                openWithLog(new AtomicBoolean(event.equals("overflow"))).add(5, 1);
+                write(a.path(data), 5);
+            }
+            case "volume edited" -> editLater(a.path(data));
+            case "replica edited" -> editLater(b.path(data));
+            case "rollback" -> a.rollBack(volumes(), "s1");
+            default -> {}
+        }
+        if (event.equals("crash")) {
+            rebootA();
+        }
+
+        assertThat(replicate(WritePause.NONE)).isEqualTo(compared);
+        assertReplicasAreEqual();
+    }
+
+    private static void editLater(Path disk) throws IOException {
+        FileTime before = Files.getLastModifiedTime(disk);
+        await().until(() -> {
+            write(disk, 5);
+            return !Files.getLastModifiedTime(disk).equals(before);
+        });
+    }
+
+    @Test
+    void aLogThatOverflowsDuringAnUpdateLosesNoWrite() throws IOException {
+        replicate(1);
+        AtomicBoolean overflowed = new AtomicBoolean();
+        openWithLog(overflowed);
+
+        replicate(round -> {
+            write(a.path(volumes().getFirst()), 5);
+            overflowed.set(true);
+            round.copy();
+        });
+
+        assertReplicasAreEqual();
+    }
+
+    @Test
+    void theScrubFindsAndRepairsADifferenceThatNoWriteExplains() throws IOException {
+        VolumeItem data = volumes().getFirst();
+        replicate(1);
+        replicator.verify(data);
+        FileTime modified = Files.getLastModifiedTime(b.path(data));
+        write(b.path(data), 3L * BLOCK);
+        Files.setLastModifiedTime(b.path(data), modified);
+
+        assertThatThrownBy(() -> replicator.verify(data)).hasMessageContaining("differed in 1 block");
+
+        assertReplicasAreEqual();
+        assertThat(replicator.failure(data)).contains("Check the disks");
+        replicator.verify(data);
+        assertThat(replicator.failure(data)).isEmpty();
+    }
+
+    @Test
+    void anInterruptedRollbackIsFinishedForAllVolumes() throws IOException {
+        replicate(1);
+        a.snapshot(volumes(), "s1");
+        for (VolumeItem volume : volumes()) {
+            write(a.path(volume), 5);
+        }
+        Path blocked = directory.resolve("a/records/log/rollback");
+        Files.createDirectories(blocked.resolve("full"));
+
+        assertThatThrownBy(() -> a.rollBack(volumes(), "s1")).isInstanceOf(IOException.class);
+        assertThat(volumes()).noneMatch(a::isReady);
+        DurableFiles.deleteTree(blocked);
+        rebootA();
+
+        assertReplicasAreEqual();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, -1", "2, 1048575", "262145, 0", "-1048577, 0", "-9223372036854775808, 0", "1, 9223372036854775807"})
+    void aRangeOutsideTheReplicaIsRefused(long length, long offset) throws IOException {
+        replicate(1);
+        try (TransferChannel channel =
+                open(TARGET, TransferRequest.newBuilder().setSubject("data").setIncremental(true))) {
+            channel.send(UpdateCommand.newBuilder().setRanges(0).build());
+            channel.out().writeLong(length);
+            channel.out().writeLong(offset);
+            channel.out().flush();
+            assertThatThrownBy(channel::awaitSuccess).hasMessageContaining("malformed range");
+        }
+        assertReplicasAreFrom(1);
     }
 }

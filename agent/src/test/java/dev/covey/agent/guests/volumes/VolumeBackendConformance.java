@@ -214,7 +214,7 @@ abstract class VolumeBackendConformance {
         assertThat(read(backend.snapshotPath(copy, id))).isEqualTo("before");
         assertThat(backend.snapshots(copy)).containsExactly(id);
 
-        store.rollBack(volume, id);
+        store.rollBack(List.of(volume), id);
         backend.deleteSnapshot(copy, id);
         backend.deleteSnapshot(copy, id);
 
@@ -297,7 +297,7 @@ abstract class VolumeBackendConformance {
 
     @Test
     void poolUsageGrowsWithWrittenData() throws IOException {
-        int before = backend().usedPercent();
+        int before = backend().space().usedPercent();
 
         backend()
                 .create(
@@ -307,7 +307,7 @@ abstract class VolumeBackendConformance {
                                 "dd", "if=/dev/urandom", "of=" + disk, "bs=1M", "count=64", "conv=notrunc,nocreat"));
 
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(backend().usedPercent()).isBetween(before + 1, before + 20));
+                .untilAsserted(() -> assertThat(backend().space().usedPercent()).isBetween(before + 1, before + 20));
         backend().delete(copy);
     }
 
@@ -350,7 +350,7 @@ abstract class VolumeBackendConformance {
         }
         await().atMost(Duration.ofMinutes(1)).until(() -> !store.isOpen(volume));
 
-        store.rollBack(volume, "1");
+        store.rollBack(List.of(volume), "1");
 
         mounts.whileMounted(List.of(volume), () -> assertThat(file).hasContent("before"));
     }

@@ -1,4 +1,4 @@
-package dev.covey.node.context;
+package dev.covey.runtime.task;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,0 +1,214 @@
+package dev.covey.agent.guests.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.model.guests.storage.VolumeSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Replication of mounted volumes, between two disks with ext4 that lose their unsynced data in a power cut. */
+@Tag("integration")
+@Timeout(300)
+final class LiveReplicationTest extends ReplicationFixture {
+    private static final HostPrograms PROGRAMS = new HostPrograms("/usr/bin:/bin").forStorage();
+
+    LiveReplicationTest(@TempDir Path directory) throws IOException {
+        super(withDisks(directory), VolumeSpec.MIN_FILE_SYSTEM_BYTES);
+    }
+
+    private static Path withDisks(Path directory) throws IOException {
+        Assumptions.assumeTrue(
+                HostPrograms.isRoot() && PROGRAMS.find("mkfs.xfs").isPresent(), "needs root and xfsprogs");
+        run(
+                directory,
+                "mkdir a b data log copy; for w in a b; do mkfs.ext4 -qm0 $w.img 1G; mount -o loop,noinit_itable $w.img $w; done");
+        return directory;
+    }
+
+    private static String run(Path directory, String script) throws IOException {
+        return PROGRAMS.output("sh", "-ec", "cd $0; " + script, directory.toString());
+    }
+
+    private String run(String script) throws IOException {
+        return run(directory, script);
+    }
+
+    @BeforeEach
+    void startGuest() throws IOException {
+        VolumeMounts mounts = new VolumeMounts(a, PROGRAMS, tasks);
+        a.register(mounts);
+        mounts.whileMounted(volumes(), () -> run("for v in data log; do mount --bind a/mounts/$v $v; done"));
+    }
+
+    private void stopGuest() throws IOException {
+        run("umount data log");
+        await().until(() ->
+                !a.isOpen(volumes().getFirst()) && !a.isOpen(volumes().getLast()));
+    }
+
+    @AfterEach
+    void unmount() throws IOException {
+        run("umount --lazy data log copy a b || :");
+    }
+
+    private boolean replicate() throws IOException {
+        return replicate(a.pauseOf(volumes()));
+    }
+
+    private void write(int moment) throws IOException {
+        run("for v in data log; do echo %d >$v/moment; head -c 1M /dev/urandom >$v/bulk; sync -f $v; done"
+                .formatted(moment));
+    }
+
+    /** Checks the file systems of two disks, and runs a script in each. */
+    private List<String> inCopies(String disk, String script) throws IOException {
+        return run("for v in data log; do cp %s copy.img; mount -o loop,nouuid copy.img copy; (cd copy; %s); umount copy; xfs_repair -n copy.img >/dev/null 2>&1; rm copy.img; done"
+                        .formatted(disk, script))
+                .lines()
+                .toList();
+    }
+
+    private void cutPower(String worker) throws IOException {
+        run("xfs_io -x -c shutdown " + worker);
+    }
+
+    private void remount(String worker) {
+        await().ignoreExceptions().untilAsserted(() -> run("umount " + worker));
+        await().ignoreExceptions()
+                .untilAsserted(() -> run("test -z \"$(losetup -j %1$s.img)\"; mount -o loop,noinit_itable %1$s.img %1$s"
+                        .formatted(worker)));
+    }
+
+    @Test
+    void onlyTheChangesAreSentAlsoAcrossARestartOfTheGuestAndAReboot() throws IOException {
+        Assumptions.assumeTrue(
+                Files.readString(Path.of("/proc/filesystems")).contains("tracefs"), "needs a kernel with tracepoints");
+        run("head -c 32M /dev/urandom >data/table; head -c 8M /dev/urandom >log/old");
+        replicate();
+
+        run(
+                "for n in $(seq 100); do dd if=/dev/urandom of=data/table bs=8k count=1 seek=$((n * 37)) conv=notrunc; done; rm log/old");
+        assertThat(replicate()).as("compared").isFalse();
+        assertThat(sentBytes).isBetween(800L << 10, 1200L << 10);
+
+        stopGuest();
+        assertThat(replicate()).as("compared after a stop").isFalse();
+        rebootA();
+        rebootB();
+        startGuest();
+        write(1);
+        stopGuest();
+        assertThat(replicate()).as("compared after a reboot").isFalse();
+        assertReplicasAreEqual();
+    }
+
+    @Test
+    void replicasAndSnapshotsAreFromOneMomentWhileTheGuestWrites() throws Exception {
+        FutureTask<String> writer = new FutureTask<>(
+                () -> run(
+                        "n=0; while [ ! -e stop ] && [ $n -lt 9000 ]; do n=$((n + 1)); for v in log data; do echo $n >>$v/rows; sync $v/rows; done; done"));
+        tasks.executeHeavy(writer);
+        try {
+            await().until(() -> Files.exists(directory.resolve("data/rows")));
+            replicate();
+            replicate();
+            a.snapshot(volumes(), "s1");
+        } finally {
+            run("touch stop");
+            writer.get();
+        }
+        for (String disk : List.of("b/data/$v", "a/data/$v@s1")) {
+            List<String> rows = inCopies(disk, "wc -l <rows");
+            assertThat(Integer.parseInt(rows.getLast()) - Integer.parseInt(rows.getFirst()))
+                    .as("the log's lead in " + disk)
+                    .isBetween(0, 1);
+        }
+        replicator.verify(volumes().getFirst());
+    }
+
+    /** A directory in the place of a file stops the receiver at that step, and the power then fails. */
+    @ParameterizedTest
+    @CsvSource({
+        "a, sending, 1",
+        "a, pause, 1",
+        "a, spooled, 1",
+        "a, done, 2",
+        "b, sending, 1",
+        "b, pause, 1",
+        "b, data.update, 1",
+        "b, records/data/journal, 2",
+        "b, records/log/journal, 2",
+        "b, records/log/snapshot, 2",
+        "b, done, 2"
+    })
+    void aPowerCutLeavesBothReplicasAtOneMoment(String worker, String stage, String moment) throws IOException {
+        write(1);
+        replicate();
+        write(2);
+        bytesUntilCut = stage.equals("sending") ? 1_500_000 : Long.MAX_VALUE;
+        run("mkdir -p b/%s/full".formatted(stage));
+
+        Throwable failure = catchThrowable(() -> replicate(round -> {
+            if (stage.equals("pause")) {
+                cutPower(worker);
+            }
+            a.pauseOf(volumes()).around(round);
+            bytesUntilCut = stage.equals("spooled") ? 100 : bytesUntilCut;
+        }));
+        assertThat(failure == null).as("succeeded").isEqualTo(stage.equals("done"));
+        if (!stage.equals("pause")) {
+            cutPower(worker);
+        }
+
+        bytesUntilCut = Long.MAX_VALUE;
+        if (worker.equals("a")) {
+            run("umount data log");
+            remount("a");
+            rebootA();
+            startGuest();
+        } else {
+            remount("b");
+            run("rm -rf b/" + stage);
+            rebootB();
+        }
+        assertThat(inCopies("b/data/$v", "cat moment")).containsExactly(moment, moment);
+        write(3);
+        stopGuest();
+        replicate();
+        replicator.verify(volumes().getFirst());
+        replicator.verify(volumes().getLast());
+    }
+
+    @Test
+    void aFullDiskFailsTheCopyAndHarmsNoData() throws IOException {
+        write(1);
+        replicate();
+        write(2);
+        run(
+                "head -c 20M /dev/urandom >data/more; sync -f data; for w in a b; do fallocate -l $(($(stat -fc '%a * %S' $w) - 15000000)) $w/filler; done");
+
+        assertThatThrownBy(this::replicate).hasMessageContaining("does not fit");
+        assertThatThrownBy(() -> a.snapshot(volumes(), "s1")).hasMessageContaining("lacks the");
+        assertThat(inCopies("b/data/$v", "cat moment")).containsExactly("1", "1");
+
+        run("rm b/filler; sync -f b");
+        replicate();
+        assertThat(inCopies("b/data/$v", "cat moment")).containsExactly("2", "2");
+    }
+}

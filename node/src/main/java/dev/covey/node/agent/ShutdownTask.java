@@ -1,0 +1,55 @@
+package dev.covey.node.agent;
+
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.host.ServiceUnit;
+import dev.covey.agent.platform.requests.NodeReplyStream;
+import dev.covey.agent.platform.requests.NodeTask;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.wire.v1.NodeRequest;
+import java.io.IOException;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out {@code covey cluster shutdown} on this node.
+ *
+ * @param stopWorkloads blocks until the instances have stopped and their volumes are replicated
+ */
+record ShutdownTask(HostPrograms programs, TaskRunner tasks, Runnable stopWorkloads) implements NodeTask {
+    private static final Logger LOG = LoggerFactory.getLogger(ShutdownTask.class);
+
+    /** Lets the masters record the operation's end, and its client read it. */
+    private static final Duration POWER_OFF_DELAY = Duration.ofSeconds(5);
+
+    /** How long a node without workloads waits for the other nodes, or for a master that has failed. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(30);
+
+    @Override
+    public int run(NodeRequest request, NodeReplyStream reply) throws IOException {
+        // A node that was started by hand, as on a laptop or in the demo, does not own its machine.
+        if (ServiceUnit.name().isEmpty()) {
+            throw new IOException("Covey does not run as a systemd service there.");
+        }
+        switch (request.getShutDown().getStep()) {
+            case CHECK -> {}
+            case STOP_WORKLOADS -> {
+                reply.begun();
+                tasks.after(LONGEST_WAIT, this::powerOff);
+                stopWorkloads.run();
+            }
+            case POWER_OFF -> tasks.after(POWER_OFF_DELAY, this::powerOff);
+            case UNRECOGNIZED -> throw new IOException("The worker runs an older version of Covey.");
+        }
+        return 0;
+    }
+
+    private void powerOff() {
+        try {
+            // This is what 'systemctl poweroff' does (systemctl(1)), but it needs no logind.
+            programs.output("systemctl", "start", "poweroff.target", "--job-mode=replace-irreversibly", "--no-block");
+        } catch (IOException e) {
+            LOG.error("cannot power off: {}", e.getMessage());
+        }
+    }
+}
