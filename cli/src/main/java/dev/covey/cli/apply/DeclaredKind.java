@@ -230,6 +230,8 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
             case "volume." + Api.UpdateVolumeRequest.REPLICATE_TO -> replication(Api.Replication.NODE_NAME);
             case "volume." + Api.UpdateVolumeRequest.REPLICATE_EVERY_MINUTES ->
                 replication(Api.Replication.EVERY_MINUTES);
+            case "volume." + Api.UpdateVolumeRequest.REPLICATE_EVERY_SECONDS ->
+                replication(Api.Replication.EVERY_SECONDS);
             case "volume." + Api.UpdateVolumeRequest.MAX_DATA_LOSS_MINUTES ->
                 replication(Api.Replication.MAX_DATA_LOSS_MINUTES);
             case "secret." + Api.CreateSecretRequest.GENERATE -> List.of(pointer(Api.Secret.GENERATED));

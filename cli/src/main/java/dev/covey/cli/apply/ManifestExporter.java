@@ -157,6 +157,10 @@ public final class ManifestExporter {
         if (volume.hasMaxDataLossMinutes() && volume.maxDataLossMinutes() == 2 * volume.replicateEveryMinutes()) {
             manifest.remove(Api.UpdateVolumeRequest.MAX_DATA_LOSS_MINUTES);
         }
+        manifest.remove(
+                volume.replicateEverySeconds() % 60 == 0
+                        ? Api.UpdateVolumeRequest.REPLICATE_EVERY_SECONDS
+                        : Api.UpdateVolumeRequest.REPLICATE_EVERY_MINUTES);
         if (manifest.has(Api.CreateClusterRequest.VPN_ROUTE)) {
             manifest.remove(Api.CreateClusterRequest.COMMAND);
         }

@@ -48,6 +48,7 @@ import dev.covey.master.cluster.recovery.EpochEndpoint;
 import dev.covey.master.cluster.repair.RepairEndpoints;
 import dev.covey.master.cluster.settings.ClusterEndpoints;
 import dev.covey.master.cluster.settings.FleetEndpoints;
+import dev.covey.master.cluster.shutdown.ClusterShutdownEndpoint;
 import dev.covey.master.cluster.status.OverviewEndpoints;
 import dev.covey.master.cluster.status.StatusEndpoint;
 import dev.covey.master.cluster.status.SystemEndpoints;
@@ -154,6 +155,7 @@ final class CoreEndpoints {
                 .endpoints());
         api.add(new LeaveEndpoint(executor, transfer, workloads).endpoints());
         api.add(new PrepareNodeEndpoint(executor, ids).endpoint());
+        api.add(new ClusterShutdownEndpoint(executor, ids).endpoint());
         var masters = new MasterEndpoints(executor, machine.time());
         api.add(masters.endpoints());
         var prober = new MemberProber(machine.tasks(), machine.clock(), outside.routes());

@@ -72,7 +72,7 @@ record GuestCollector(MetricsPage page, ViewContext views) {
                 .ifPresent(replication -> page.add(
                         "covey_volume_replication_interval_seconds",
                         "Time between two replications of a volume.",
-                        replication.everyMinutes() * 60.0,
+                        replication.intervalSeconds(),
                         name));
         volume.status()
                 .flatMap(VolumeStatus::replica)

@@ -26,6 +26,7 @@ import dev.covey.master.guests.instances.InstanceAssignments;
 import dev.covey.master.guests.instances.InstanceDataLoss;
 import dev.covey.master.guests.instances.InstanceKind;
 import dev.covey.master.guests.instances.KeypairKind;
+import dev.covey.master.guests.instances.ProtectionController;
 import dev.covey.master.guests.instances.status.InstancesController;
 import dev.covey.master.guests.instances.status.OwnDiskReports;
 import dev.covey.master.guests.instances.status.SingletonLeaseGranter;
@@ -112,6 +113,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
                 new InstancesController(term.liveness(), new MigrationArbiter()),
                 new VolumeContactController(term.liveness()),
                 new DrainMigrationController(),
+                new ProtectionController(),
                 new FailureHistoryController(),
                 new NetworkController(),
                 new OperationScheduler(new ScheduledRepositoryJobs()));

@@ -270,7 +270,7 @@ final class DerivedCommandsTest {
     void volumesNodesAndCloudsHaveTheOptionsOfTheirRequests() throws IOException {
         covey("volume create data --size 1G --on master-1 --no-wait");
         assertThat(covey("volume update data --size 2G --plan")).contains("bytes: 1073741824 -> 2147483648");
-        assertThat(tried("volume update data --every 90s").err()).contains("--every counts in minutes");
+        assertThat(tried("volume update data --max-data-loss 90s").err()).contains("--max-data-loss counts in minutes");
 
         covey("node update master-1 --zone de --coefficient 1.5 --label a=1 --label b=2");
         covey("node update master-1 --label a=");

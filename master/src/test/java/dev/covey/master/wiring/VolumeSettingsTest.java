@@ -2,9 +2,12 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.guests.storage.VolumeStatus;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,5 +90,55 @@ final class VolumeSettingsTest {
                 .isEqualTo(409);
 
         assertThat(volume("data").at("/replication/nodeName").asString()).isEqualTo("w2");
+    }
+
+    private void createDatabase(String fields) {
+        TransactionBuilder level = new TransactionBuilder(cluster.local.fixture.store.view());
+        FeatureLevel.latest().addTo(level);
+        cluster.seed.commit(level);
+        List.of("data", "log").forEach(name -> cluster.volume(name, "w1", "w2", VolumeStatus.State.READY));
+        cluster.instance(
+                "db",
+                "w1",
+                "'image': 'web', 'volumes': [{'volume': 'data', 'path': '/d'}, {'volume': 'log', 'path': '/l'}]"
+                        + fields);
+    }
+
+    @Test
+    void theVolumesOfAProtectedInstanceShareOneReplication() {
+        createDatabase(", 'protect': true");
+
+        cluster.covey("volume update data --replicate-to w3 --every 10s --no-wait")
+                .succeeded();
+
+        assertThat(volume("log").path("replication").toString())
+                .contains("\"w3\"", "\"everySeconds\":10,", "\"maxDataLossMinutes\":2");
+        assertThat(cluster.covey("volume update data --every 9s").err()).contains("--every");
+        assertThat(cluster.covey("volume update data --replicate-to=").err()).contains("'db' is protected");
+        assertThat(cluster.covey("instance update db --class keep").err()).contains("must be singleton");
+    }
+
+    @Test
+    void aSnapshotOfAnInstanceIsNeverAppliedInPart() {
+        createDatabase("");
+        assertThat(cluster.covey("volume rollback data old --yes").err())
+                .contains("covers all volumes of instance 'db'");
+        assertThat(cluster.covey("volume delete-snapshot log old --yes").err()).contains("covers all volumes");
+        assertThat(cluster.covey("snapshot rollback db old --yes").err()).contains("'db' is running");
+
+        cluster.volume("detached", "w1", "", VolumeStatus.State.READY);
+        assertThat(cluster.covey("snapshot rollback db old --yes").err())
+                .contains("'detached' is a part of this snapshot");
+
+        cluster.write("DELETE volumes/detached");
+        cluster.write("POST volumes {'name': 'new', 'bytes': 400000000, 'node': 'w1'}");
+        cluster.instance(
+                "other",
+                "w1",
+                "'image': 'web', 'volumes': [{'volume': 'log', 'path': '/l'}, {'volume': 'new', 'path': '/n'}]");
+        assertThat(cluster.covey("snapshot rollback db old --yes").err()).contains("'new' is not in this snapshot");
+
+        cluster.instance("bare", "w1", "'image': 'web'");
+        assertThat(cluster.covey("snapshot create bare first").err()).contains("would lack its own disk");
     }
 }

@@ -20,6 +20,7 @@ import java.util.Set;
  * @param machine present for a virtual machine
  * @param hostPorts the ports that the member of a stateful cluster publishes for clients, without a load balancer
  * @param disposableDisk whether a failover may discard what it has written outside its volumes
+ * @param protect whether Covey gives its image's {@code VOLUME}s volumes, and keeps all of its volumes replicated
  */
 @Copyable
 public record InstanceOptions(
@@ -32,12 +33,13 @@ public record InstanceOptions(
         String sshKey,
         Optional<MachineSettings> machine,
         @Setting(byDefault = "[]") List<PublishedPort> hostPorts,
-        @SinceLevel(2) @Setting(byDefault = "false") boolean disposableDisk)
+        @SinceLevel(2) @Setting(byDefault = "false") boolean disposableDisk,
+        @SinceLevel(2) @Setting(byDefault = "false") boolean protect)
         implements InstanceOptionsBuilder.With {
 
     /** The options of an instance that sets none. */
     public static final InstanceOptions DEFAULT = new InstanceOptions(
-            Optional.empty(), RestartPolicy.ALWAYS, 0, 0, 0, List.of(), "", Optional.empty(), List.of(), false);
+            Optional.empty(), RestartPolicy.ALWAYS, 0, 0, 0, List.of(), "", Optional.empty(), List.of(), false, false);
 
     /** The upper bound of the shutdown timeout and the boot delay. */
     public static final int MAX_SECONDS = 3600;
@@ -45,7 +47,8 @@ public record InstanceOptions(
     /** The highest boot order. */
     public static final int MAX_BOOT_ORDER = 1000;
 
-    private static final int MAX_VOLUMES = 16;
+    /** How many volumes an instance may have. */
+    public static final int MAX_VOLUMES = 16;
 
     /** What a worker does when an instance exits or powers itself off. */
     public enum RestartPolicy {

@@ -22,6 +22,7 @@ import dev.covey.master.cluster.membership.join.JoinCommandFormatter;
 import dev.covey.master.cluster.membership.masters.SwapJob;
 import dev.covey.master.cluster.membership.ssh.RemoteBootstrapJob;
 import dev.covey.master.cluster.packages.PrepareNodeJob;
+import dev.covey.master.cluster.shutdown.ClusterShutdownJob;
 import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
 import dev.covey.master.cluster.upgrade.UpgradeJob;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
@@ -272,6 +273,7 @@ public final class MasterComponent implements MemberComponent {
                 new AcmeOrderJob(AcmeSettings.OPERATION, AcmeOrderJob::masters, steps, keys, context.clock()),
                 new LinkCheckJob(new RemoteClient(time::now, context.tasks()), keys),
                 new PrepareNodeJob(broker),
+                new ClusterShutdownJob(broker),
                 new CompromisedNodeJob(steps, workloads),
                 backups,
                 new ClusterDeletionJob(steps, backups, metrics, context.clock(), TaskRunner::pause, workloads));

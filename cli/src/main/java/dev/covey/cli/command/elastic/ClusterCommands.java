@@ -75,6 +75,28 @@ public final class ClusterCommands {
         return at.isEmpty() ? "never" : at;
     }
 
+    @Command(
+            name = "shutdown",
+            description = {
+                "Stops all workloads and powers all machines off.",
+                "Volumes are replicated first. To start the cluster again, power the machines on in any order."
+            })
+    void shutdown(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin ConfirmOption confirm,
+            @Option(names = "--force", description = "Leave out the nodes that are not ready or cannot power off.")
+                    boolean force) {
+        String name =
+                Api.Cluster.of(options.client().get(ApiRequests.cluster())).name();
+        confirm.ask("Power off all machines of cluster '%s'".formatted(CellFormatter.text(name)));
+        follow.awaitResult(
+                options,
+                options.client().post(ApiRequests.of("nodes") + ":shutdown", new Api.ShutdownRequest().force(force)),
+                clock,
+                "Powering off");
+    }
+
     @Command(name = "show", description = "Shows one cluster.")
     void show(
             @Mixin GlobalOptions options,

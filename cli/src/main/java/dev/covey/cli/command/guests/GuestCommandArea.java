@@ -10,7 +10,7 @@ public final class GuestCommandArea implements CommandArea {
 
     @Override
     public void addTo(CommandRegistry registry, InstantSource clock) {
-        registry.listIn(HelpSection.INSTANCES, "instance image volume pool flavor network keypair secret");
+        registry.listIn(HelpSection.INSTANCES, "instance image volume snapshot pool flavor network keypair secret");
         registry.group("instance", () -> new InstanceCommands(clock));
         registry.hook("instance create", () -> new InstanceWrites.Create(clock));
         registry.hook("instance update", () -> new InstanceWrites.Update(clock));
@@ -19,6 +19,7 @@ public final class GuestCommandArea implements CommandArea {
         registry.group("volume", () -> new VolumeCommands(clock));
         registry.hook("volume create", () -> new VolumeWaiter(clock));
         registry.hook("volume update", () -> new VolumeWaiter(clock));
+        registry.group("snapshot", () -> new SnapshotCommands(clock));
         registry.group("pool", () -> new PoolCommands(clock));
         registry.group("flavor", () -> new FlavorCommands());
         registry.hook("secret create", () -> new SecretWrites.Create());

@@ -78,6 +78,11 @@ record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSou
                                         InstanceProgress.state(instance),
                                         CellFormatter.text(instance.status().nodeName()),
                                         pending));
+        if (instance.guest().protect() && InstanceProgress.state(instance).equals("running")) {
+            options.output()
+                    .note("If its worker were lost now: "
+                            + CellFormatter.text(instance.guest().protection().summary()));
+        }
     }
 
     /** Returns the settings that take effect at the next start; empty for none. */

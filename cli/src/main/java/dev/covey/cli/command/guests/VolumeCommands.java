@@ -140,7 +140,26 @@ public final class VolumeCommands {
         follow.awaitResult(options, started, clock, "Replicated");
     }
 
-    @Command(name = "snapshot", description = "Takes a snapshot of a volume, even while it is in use.")
+    @Command(
+            name = "verify",
+            description = {
+                "Compares all of a volume with its replica now.",
+                "If they differ, it repairs the replica and fails. Workers also do this slowly in the background."
+            })
+    void verify(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
+        ApiReply started = options.client().post(ApiRequests.of(ALL, name) + ":verify", Json.object());
+        follow.awaitResult(options, started, clock, "Verified the replica of");
+    }
+
+    @Command(
+            name = "snapshot",
+            description = {
+                "Takes a snapshot of one volume, even while it is in use.",
+                "For an instance with several volumes, use 'covey snapshot create'."
+            })
     void snapshot(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,

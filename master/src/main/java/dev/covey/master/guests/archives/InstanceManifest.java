@@ -5,6 +5,7 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
@@ -136,7 +137,9 @@ public record InstanceManifest(
     public static ArchiveTransfer.End source(Resources resources, String name, StoreSealer seals) {
         var instance = find(resources, name);
         InstanceMigration.requireNone(resources, instance, new TransactionBuilder(resources.view()));
-        var source = ArchiveRequest.InstanceSource.newBuilder().setId(instance.id());
+        var source = ArchiveRequest.InstanceSource.newBuilder()
+                .setId(instance.id())
+                .setSparse(FeatureLevel.isKnownToReach(resources.view(), 2));
         List<Disk> disks = new ArrayList<>();
         for (VolumeMount mount : instance.spec().options().volumes()) {
             var volume = resources.require(GuestKinds.VOLUME, mount.volume());

@@ -6,6 +6,7 @@ import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.guests.images.ImageReceiver;
 import dev.covey.master.guests.instances.LastBackup;
+import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
@@ -24,6 +25,7 @@ import dev.covey.model.guests.storage.RepositorySchedule;
 import dev.covey.model.guests.storage.RepositorySpec;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.ArchiveReply;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
@@ -257,19 +259,21 @@ public final class RepositoryJob implements OperationJob {
                         .mapToLong(Long::longValue)
                         .sum())
                 .build();
-        var sink = new ArchiveTransfer.End(
-                repository.spec().node().isEmpty() ? source.node() : repository.worker(job.resources()),
-                ArchiveRequest.newBuilder()
-                        .setSave(ArchiveRequest.BackupSink.newBuilder()
-                                .setRepository(repository.access(seals))
-                                .setBackup(backup))
-                        .build());
-        try (ArchiveTransfer transfer = ArchiveTransfer.between(job, instance.id(), source, sink, broker, threads)) {
-            long added = transfer.next().getArchive().getAddedBytes();
-            var _ = transfer.next(); // the worker has deleted its snapshot
-            job.log("Saved '%s' as backup %s, with %d KiB of new data."
-                    .formatted(instance.name(), backup.getId(), added >> 10));
+        ArchiveReply saved = transfer(job, repository, source, backup, false);
+        if (saved.getBaseUnreadable()) {
+            saved = transfer(job, repository, source, backup, true);
         }
+        if (saved.getBaseUnreadable()) {
+            throw new ProblemException(new Problem.Failed("backup_failed", "Its worker sent an unreadable archive."));
+        }
+        job.log("Saved '%s' as backup %s, with %d KiB of new data."
+                .formatted(instance.name(), backup.getId(), saved.getAddedBytes() >> 10));
+        new OwnDiskData(job.resources(), instance)
+                .describe()
+                .filter(_ -> instance.spec().running())
+                .ifPresent(data ->
+                        job.log("Warning: '%s' was running, so %s is not from one moment. Keep a database in a volume."
+                                .formatted(instance.name(), data)));
         Instant began = job.resources()
                 .require(CoreKinds.OPERATION, job.operation())
                 .meta()
@@ -281,5 +285,44 @@ public final class RepositoryJob implements OperationJob {
                 new RecordLastBackup(
                         instance.id(),
                         Optional.of(new LastBackup(repository.key().id(), backup.getId(), began))));
+    }
+
+    /**
+     * Another worker with a directory gets only the difference from the last backup. With a bucket it gets all data,
+     * because it would otherwise download the rest.
+     */
+    private ArchiveReply transfer(
+            JobContext job,
+            BackupRepository repository,
+            ArchiveTransfer.End instance,
+            StoredBackup backup,
+            boolean fromScratch)
+            throws InterruptedException {
+        String node = repository.spec().node().isEmpty() ? instance.node() : repository.worker(job.resources());
+        boolean difference = !node.equals(instance.node())
+                && repository.spec().bucket().isEmpty()
+                && instance.request().getInstance().getSparse();
+        ArchiveRequest.Builder read = instance.request().toBuilder();
+        if (difference) {
+            read.setInstance(read.getInstance().toBuilder()
+                    .setDifferenceIn(repository.key().id())
+                    .setBackup(backup.getId())
+                    .setFromScratch(fromScratch));
+        }
+        var source = new ArchiveTransfer.End(instance.node(), read.build());
+        var sink = new ArchiveTransfer.End(
+                node,
+                ArchiveRequest.newBuilder()
+                        .setSave(ArchiveRequest.BackupSink.newBuilder()
+                                .setRepository(repository.access(seals))
+                                .setBackup(backup)
+                                .setDifference(difference))
+                        .build());
+        String step = backup.getInstance() + (fromScratch ? " from scratch" : "");
+        try (ArchiveTransfer transfer = ArchiveTransfer.between(job, step, source, sink, broker, threads)) {
+            ArchiveReply reply = transfer.next().getArchive();
+            var _ = transfer.next(); // the worker has deleted its snapshot
+            return reply;
+        }
     }
 }

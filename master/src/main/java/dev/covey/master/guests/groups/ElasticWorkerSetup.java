@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class ElasticWorkerSetup {
 
     /** The label, on a node and its inbound, that holds the instance's id. */
-    public static final String LABEL = "instance";
+    public static final String LABEL = NodeSpec.INSTANCE_LABEL;
 
     /** The operation type that joins an instance and puts it into service. */
     public static final String JOINS = "elastic-worker-joins";

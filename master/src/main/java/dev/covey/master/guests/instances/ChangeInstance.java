@@ -18,6 +18,7 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
@@ -77,8 +78,8 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
                         .isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_stopped",
-                    "Cannot change the class of instance '%s' while it runs, because the class decides how it is fenced. Stop it first."
-                            .formatted(old.name()));
+                    "Cannot change the class of instance '%s' to %s while it runs, because the class decides how it is fenced. Stop it first."
+                            .formatted(old.name(), EnumNames.of(next.kind())));
         }
         if (!next.canShareVolumes()) {
             PlacedVolume.attachedTo(resources, next)

@@ -91,13 +91,13 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         VolumeItem.Builder item = item(volume);
         // A copy that may be outdated must not overwrite the replica.
         volume.replicaNode()
-                .filter(_ -> item.getHold().isEmpty())
+                .filter(replica -> item.getHold().isEmpty() && !mayTakeBack(replica, volume))
                 .flatMap(replica -> endpoint(replica, node))
                 .ifPresent(target -> {
                     item.setReplication(ReplicationItem.newBuilder()
                             .setTarget(target)
                             .setIntervalSeconds(
-                                    volume.spec().replication().orElseThrow().everyMinutes() * 60));
+                                    volume.spec().replication().orElseThrow().intervalSeconds()));
                     VolumeItem.Builder replica = blank(item(volume), volume.replicaCopy())
                             .clearSnapshots()
                             .clearInstance()
@@ -116,6 +116,14 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                         .setVolume(item)
                         .build()));
         return all;
+    }
+
+    /** The source of a migration must keep its copy as it is, until the target has started the instance. */
+    private boolean mayTakeBack(String node, PlacedVolume volume) {
+        return InstanceMigration.active(resources.view(), volume.spec().instance())
+                .filter(migration -> migration.source().equals(node)
+                        && volume.replicaCopy().equals(migration.copiesOn(node).get(volume.id())))
+                .isPresent();
     }
 
     private VolumeItem.Builder item(PlacedVolume volume) {
@@ -230,7 +238,8 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                             migration.phase() == InstanceMigration.Phase.SWITCHED
                                     ? MigrationItem.Phase.SWITCHED
                                     : MigrationItem.Phase.COPYING)
-                    .setSource(migration.source());
+                    .setSource(migration.source())
+                    .setOntoReplicas(migration.ontoReplicas());
             endpoint(migration.target(), migration.source()).ifPresent(item::setTarget);
         }
         return item.build();
@@ -295,6 +304,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .addAllCapabilities(spec.setting().privileges().capabilities())
                 .setMaxProcesses(spec.setting().privileges().maxProcesses())
                 .addAllCommand(spec.command())
+                .setProtect(options.protect())
                 .setShutdownSeconds(options.shutdownSeconds())
                 .setBootOrder(options.bootOrder())
                 .setBootDelaySeconds(options.bootDelaySeconds());

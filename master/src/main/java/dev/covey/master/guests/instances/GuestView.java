@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.Resource;
@@ -12,6 +13,8 @@ import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +27,8 @@ import java.util.Optional;
  * @param machine Absent for containers and for members of elastic clusters.
  * @param migration Id of the operation that is migrating it; empty for none.
  * @param disposableDisk Whether a singleton may fail over without the data that is outside its volumes.
+ * @param protect Whether Covey keeps all of its volumes replicated.
+ * @param snapshots Those of its volumes, oldest first.
  * @param protection What it would lose with its worker. Absent for instances that an elastic cluster replaces.
  */
 public record GuestView(
@@ -40,7 +45,30 @@ public record GuestView(
         List<MountView> volumes,
         String migration,
         boolean disposableDisk,
+        boolean protect,
+        List<GuestSnapshotView> snapshots,
         Optional<ProtectionView> protection) {
+    /**
+     * A snapshot of one or more volumes, from one moment.
+     *
+     * @param volumes Their names.
+     */
+    public record GuestSnapshotView(String name, Instant at, List<String> volumes) {
+        static List<GuestSnapshotView> of(List<PlacedVolume> volumes) {
+            return volumes.stream()
+                    .flatMap(volume -> volume.snapshots().stream())
+                    .map(snapshot -> new GuestSnapshotView(
+                            snapshot.name(),
+                            snapshot.at(),
+                            volumes.stream()
+                                    .filter(volume -> volume.hasSnapshot(snapshot.id()))
+                                    .map(PlacedVolume::name)
+                                    .toList()))
+                    .distinct()
+                    .sorted(Comparator.comparing(GuestSnapshotView::at))
+                    .toList();
+        }
+    }
 
     /**
      * An attached volume.
@@ -94,6 +122,8 @@ public record GuestView(
                         .map(InstanceMigration::operation)
                         .orElse(""),
                 options.disposableDisk(),
+                options.protect(),
+                GuestSnapshotView.of(PlacedVolume.attachedTo(resources, spec)),
                 resources
                         .get(GuestKinds.WORKER_INSTANCE, id)
                         .filter(_ -> spec.keepsData())

@@ -58,6 +58,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 "",
                 hardware,
                 List.of(),
+                false,
                 false);
         return new WorkerInstanceSpec(
                 image.id(),
@@ -108,7 +109,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 SealedEnvironment.changed(old.environment(), settings.launch().environment(), key.specRow(), seals),
                 settings.ports(),
                 old.placement(),
-                settings.instanceClass(),
+                settings.protect() ? InstanceClass.SINGLETON : settings.instanceClass(),
                 old.owner(),
                 setting(old.setting(), builder),
                 options(old.options(), Optional.of(size).filter(_ -> flavorId.isEmpty())));
@@ -194,7 +195,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                                 hardware.cpuModel().orElseGet(() -> commonCpuModel(resources)),
                                 hardware.bridges().orElse(List.of()))),
                 old.hostPorts(),
-                settings.disposableDisk());
+                settings.disposableDisk(),
+                settings.protect());
     }
 
     private static InstanceOptions.RestartPolicy usualRestartPolicy(boolean machine) {

@@ -13,11 +13,13 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.platform.kinds.SettingsMapping;
 import dev.covey.master.platform.kinds.SettingsWrite;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.resource.Resources;
@@ -40,13 +42,22 @@ public final class InstanceKind {
 
         @Override
         public InstanceSpec create(InstanceSettings settings, SettingsWrite write) {
+            requireSingleton(settings, write);
             return new CreateInstance(settings, seals).spec(write);
         }
 
         @Override
         public InstanceSpec update(
                 InstanceSpec old, InstanceSettings before, InstanceSettings after, SettingsWrite write) {
+            requireSingleton(after, write);
             return new ChangeInstance(after, write, seals).spec(before);
+        }
+
+        private static void requireSingleton(InstanceSettings settings, SettingsWrite write) {
+            FieldChecks.require(
+                    !settings.protect() || !write.gives("class") || settings.instanceClass() == InstanceClass.SINGLETON,
+                    "class",
+                    "must be singleton for a protected instance.");
         }
 
         @Override

@@ -26,6 +26,8 @@ import java.util.Optional;
  * @param instanceClass What happens to it when its worker is lost.
  * @param disposableDisk Whether a singleton container may fail over without the data that is outside its volumes.
  *     Otherwise it waits for its worker if it has such data.
+ * @param protect Whether it should survive the loss of its worker. It becomes a singleton, each VOLUME of its image
+ *     gets a volume, and all of its volumes are replicated to another worker every minute.
  * @param sshKey A public key that can log in, as a line of authorized_keys; empty for none.
  */
 public record InstanceSettings(
@@ -52,6 +54,7 @@ public record InstanceSettings(
         InstanceClass instanceClass,
 
         @Setting(byDefault = "false") boolean disposableDisk,
+        @Setting(byDefault = "false") boolean protect,
 
         @Setting(byDefault = "\"\"", option = Setting.NO_OPTION)
         String sshKey,
@@ -221,6 +224,7 @@ public record InstanceSettings(
                 spec.ports(),
                 spec.onWorker().map(WorkerInstanceSpec::kind).orElse(InstanceClass.REPLICA),
                 options.disposableDisk(),
+                options.protect(),
                 options.sshKey(),
                 new StartAndStop(
                         Optional.of(options.restart()),

@@ -51,10 +51,40 @@ public record ProtectionView(
                 : Optional.of("that worker has the only copy of " + String.join(" and ", exposed));
         return new ProtectionView(
                 whyWait.isEmpty(),
-                whyWait.map("It waits for its worker, because %s."::formatted)
+                whyWait.map(why -> "It waits for its worker, because %s.%s"
+                                .formatted(why, nextStep(instance, volumes, resources)))
                         .orElseGet(() -> failover(spec, !replicas.isEmpty())),
                 replicas.stream().flatMap(each -> each.dataFrom().stream()).min(Comparator.naturalOrder()),
                 LastBackup.of(resources, instance.id()).map(LastBackup::at));
+    }
+
+    /** Returns what a protected instance still needs, as a sentence after a space; empty for nothing. */
+    private static String nextStep(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, List<PlacedVolume> volumes, Resources resources) {
+        if (!instance.spec().options().protect()) {
+            return "";
+        }
+        if (!instance.spec().placement().node().isEmpty()) {
+            return " It is also pinned to that worker. To let it fail over, use --prefer instead of --node.";
+        }
+        if (volumes.isEmpty()) {
+            return " To protect it, attach a volume where it keeps its data.";
+        }
+        if (new OwnDiskData(resources, instance).describe().isPresent()) {
+            return " To move its data into its volumes, restart it.";
+        }
+        if (volumes.stream()
+                .anyMatch(volume -> !volume.isShared()
+                        && volume.replicaNode()
+                                .filter(node -> resources.exists(CoreKinds.NODE, node))
+                                .isEmpty())) {
+            return " Covey replicates it as soon as it runs and another worker can take it.";
+        }
+        return volumes.stream()
+                        .flatMap(volume -> volume.replica(resources.view()).stream())
+                        .anyMatch(replica -> replica.dataFrom().isEmpty())
+                ? " Its first replication is not complete yet."
+                : "";
     }
 
     private static Optional<String> whyWait(

@@ -77,16 +77,24 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
                         .map(InstanceMigration::number)
                         .orElse(0L)
                 + 1;
+        boolean ontoReplicas =
+                new MigrationChecks(resources, found).usableReplicas().equals(Optional.of(node));
         Map<String, InstanceMigration.Copies> copies = new TreeMap<>();
         for (PlacedVolume volume : PlacedVolume.attachedTo(resources, found.spec())) {
             builder.expect(volume.resource().key().specRow(), volume.resource().revision());
             String copy = volume.location().copy();
-            copies.put(
-                    volume.id(),
-                    new InstanceMigration.Copies(
-                            copy, volume.isShared() ? copy : "%s-m%d%.8s".formatted(volume.id(), number, operation)));
+            String other = ontoReplicas ? volume.replicaCopy() : "%s-m%d%.8s".formatted(volume.id(), number, operation);
+            copies.put(volume.id(), new InstanceMigration.Copies(copy, volume.isShared() ? copy : other));
         }
         return new InstanceMigration(
-                number, operation, found.status().orElseThrow().node(), node, copies, phase, context.now(), "");
+                number,
+                operation,
+                found.status().orElseThrow().node(),
+                node,
+                copies,
+                phase,
+                context.now(),
+                "",
+                ontoReplicas);
     }
 }

@@ -7,6 +7,7 @@ import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.guests.volumes.VolumeChecks;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -17,8 +18,11 @@ import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.runtime.resource.Resources;
+import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,19 +46,35 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
                         .with(new InstanceSpec.Placement(
                                 "", placement.zone(), placement.apart(), placement.together(), ""));
         ResourceRequirements need = workers.needToMigrate(spec);
+        ResourceRequirements besideReplicas = workers.needBesideReplicas(spec);
         if (requested.isEmpty()) {
             Set<String> unfit = resources.view().ids(CoreKinds.NODE).stream()
                     .filter(node ->
                             node.equals(source) || incompatibility(source, node).isPresent())
                     .collect(Collectors.toSet());
-            // On the worker of its replica, a volume would have no second copy until the source has become one.
+            Optional<String> replicas = usableReplicas()
+                    .filter(node -> !unfit.contains(node)
+                            && workers.scheduler()
+                                    .whyNotOn(node, besideReplicas)
+                                    .isEmpty());
+            // A machine that shuts down has no time to copy whole volumes.
+            if (replicas.isPresent()
+                    && resources
+                            .get(CoreKinds.NODE, source)
+                            .flatMap(Resource::status)
+                            .filter(NodeStatus::stopsMachine)
+                            .isPresent()) {
+                return replicas.get();
+            }
+            // Otherwise the replica should not end up on the source, which is often being taken out of service.
             Set<String> avoided = new HashSet<>(unfit);
             PlacedVolume.attachedTo(resources, spec)
                     .forEach(volume -> volume.replicaNode().ifPresent(avoided::add));
             return workers.scheduler()
                     .place(need.failedOn(avoided))
-                    .or(() -> workers.scheduler().place(need.failedOn(unfit)))
                     .map(CandidateNode::id)
+                    .or(() -> replicas)
+                    .or(() -> workers.scheduler().place(need.failedOn(unfit)).map(CandidateNode::id))
                     .orElseThrow(() -> refusal("no other worker can take it. Name one to see why"));
         }
         Resource<NodeSpec, NodeStatus> target = resources.find(CoreKinds.NODE, requested);
@@ -62,12 +82,32 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
             throw refusal("it is on '%s' already".formatted(target.name()));
         }
         workers.scheduler()
-                .whyNotOn(target.id(), need)
+                .whyNotOn(target.id(), usableReplicas().equals(Optional.of(target.id())) ? besideReplicas : need)
                 .or(() -> incompatibility(source, target.id()))
                 .ifPresent(why -> {
                     throw refusal("worker '%s' does not fit: %s".formatted(target.name(), why));
                 });
         return target.id();
+    }
+
+    /**
+     * Returns the id of the worker on which a migration can continue from the replicas of all local volumes. LVM and
+     * ZFS receive a snapshot only through the volume's own copy, which would spoil a replica.
+     */
+    Optional<String> usableReplicas() {
+        List<Optional<String>> nodes = PlacedVolume.attachedTo(resources, instance.spec()).stream()
+                .filter(volume -> !volume.isShared())
+                .map(volume -> volume.replicaNode()
+                        .filter(_ -> volume.snapshots().isEmpty()
+                                || volume.pool()
+                                        .map(PoolSpec::driver)
+                                        .filter(EnumSet.of(PoolSpec.Driver.LVM_THIN, PoolSpec.Driver.ZFS)::contains)
+                                        .isEmpty()))
+                .distinct()
+                .toList();
+        return nodes.size() == 1 && FeatureLevel.isKnownToReach(resources.view(), 2)
+                ? nodes.getFirst()
+                : Optional.empty();
     }
 
     private String requireMovable() {

@@ -1,5 +1,6 @@
 package dev.covey.master.guests.placement;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceStatus;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
  * @param copies by volume id
  * @param at when it reached its phase
  * @param why the reason for an abort, if the operation does not know it
+ * @param ontoReplicas whether the copies on the target are the volumes' replicas
  */
 @StoredAt(InstanceMigration.PREFIX)
 public record InstanceMigration(
@@ -36,7 +38,8 @@ public record InstanceMigration(
         Map<String, Copies> copies,
         Phase phase,
         Instant at,
-        String why) {
+        String why,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ontoReplicas) {
 
     /** The prefix of all these rows. */
     public static final String PREFIX = "e/migration/";
@@ -136,6 +139,6 @@ public record InstanceMigration(
 
     /** Returns a copy in another phase. */
     public InstanceMigration in(Phase next, Instant now, String reason) {
-        return new InstanceMigration(number, operation, source, target, copies, next, now, reason);
+        return new InstanceMigration(number, operation, source, target, copies, next, now, reason, ontoReplicas);
     }
 }

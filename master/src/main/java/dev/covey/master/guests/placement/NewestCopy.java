@@ -106,10 +106,11 @@ public final class NewestCopy {
             // The worker has no record, so it says itself whether the data is there.
             return new UseCopy(
                     at(
-                            volume.location().node(),
-                            volume.location().copy(),
-                            volume.location().failovers(),
-                            volume.location().moves()),
+                                    volume.location().node(),
+                                    volume.location().copy(),
+                                    volume.location().failovers(),
+                                    volume.location().moves())
+                            .withReplicaCopy(volume.location().replicaCopy()),
                     0,
                     List.of());
         }
@@ -175,7 +176,9 @@ public final class NewestCopy {
         VolumeSpec.Origin stored = new VolumeSpec.Origin(
                 volume.location().node(), "", volume.location().copy());
         boolean storedExists = !reports.containsKey(stored.node())
-                || copies().map(NewestCopy::origin).anyMatch(stored::equals);
+                || copies().filter(copy -> copy.role() != CopyRole.REPLICA)
+                        .map(NewestCopy::origin)
+                        .anyMatch(stored::equals);
         List<VolumeSpec.Origin> kept = Stream.concat(
                         Stream.of(stored).filter(_ -> storedExists),
                         copies().filter(copy -> copy.role() == CopyRole.PRIMARY).map(NewestCopy::origin))
@@ -183,7 +186,27 @@ public final class NewestCopy {
                 .distinct()
                 .limit(MAX_KEPT)
                 .toList();
-        return new UseCopy(at(chosen.node(), chosen.name(), failovers, moves), chosen.bytes(), kept);
+        VolumeStatus.Location location = at(chosen.node(), chosen.name(), failovers, moves);
+        return new UseCopy(location.withReplicaCopy(replicaCopy(volume.at(location), kept)), chosen.bytes(), kept);
+    }
+
+    /**
+     * A migration may have swapped the roles of two copies. The replica keeps its data where its worker has reported
+     * it, and never gets the name of a copy that has writes of its own.
+     */
+    private Optional<String> replicaCopy(PlacedVolume next, List<VolumeSpec.Origin> kept) {
+        String derived = next.replicaCopy();
+        boolean taken = derived.equals(next.location().copy())
+                || kept.stream().anyMatch(other -> other.copy().equals(derived));
+        return reports.getOrDefault(next.replicaNode().orElse(""), List.of()).stream()
+                .filter(copy -> copy.role() == CopyRole.REPLICA
+                        && copy.failovers() == next.location().failovers())
+                .map(ObservedCopy::name)
+                .filter(List.of(volume.location().copy(), volume.replicaCopy())::contains)
+                .findFirst()
+                .or(() -> Optional.of(volume.id() + "-n" + next.location().moves())
+                        .filter(_ -> taken))
+                .filter(name -> !name.equals(derived));
     }
 
     private boolean belongsToAnotherVolume(VolumeSpec.Origin copy) {

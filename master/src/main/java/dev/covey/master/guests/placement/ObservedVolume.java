@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param open whether an instance has it open
  * @param dataFrom of a replica: when its data was current
  * @param recentStart of a replica: identifies the start of its worker's agent, in the first minutes after it
+ * @param verifiedAt when all of the volume was last compared with its replica
+ * @param pool the space of the copy's pool; absent until the worker has measured it
  */
 @StoredAt(ObservedVolume.PREFIX)
 public record ObservedVolume(
@@ -24,7 +26,11 @@ public record ObservedVolume(
         String why,
         boolean open,
         Optional<Instant> dataFrom,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> recentStart) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> recentStart,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Instant> verifiedAt,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PoolSpace> pool) {
+    /** The storage below a pool. Its used part includes snapshots, and whatever else is stored there. */
+    public record PoolSpace(long usedBytes, long totalBytes) {}
 
     /** Creates the report of a worker that has run for a while. */
     public ObservedVolume(
@@ -35,7 +41,7 @@ public record ObservedVolume(
             String why,
             boolean open,
             Optional<Instant> dataFrom) {
-        this(node, copy, generation, state, why, open, dataFrom, Optional.empty());
+        this(node, copy, generation, state, why, open, dataFrom, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** The prefix of the reports on volumes. */

@@ -10,8 +10,12 @@ import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A volume with its pool and its location, which is the initial one until it has a status. */
 public record PlacedVolume(
@@ -51,6 +55,24 @@ public record PlacedVolume(
                 .flatMap(mount -> resources.get(GuestKinds.VOLUME, mount.volume()).stream())
                 .map(volume -> of(resources, volume))
                 .toList();
+    }
+
+    /** Returns the volumes of an instance, and those of the containers that share one with it, directly or not. */
+    public static List<PlacedVolume> holdingDataOf(Resources resources, WorkerInstanceSpec instance) {
+        List<PlacedVolume> all = new ArrayList<>(attachedTo(resources, instance));
+        Set<String> seen = all.stream().map(PlacedVolume::id).collect(Collectors.toCollection(HashSet::new));
+        for (int next = 0; next < all.size(); next++) {
+            all.get(next).users(resources).stream()
+                    .flatMap(user -> attachedTo(resources, user.spec()).stream())
+                    .filter(volume -> seen.add(volume.id()))
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
+    /** Returns whether its current data has the snapshot with this id. */
+    public boolean hasSnapshot(String id) {
+        return snapshots().stream().anyMatch(each -> each.id().equals(id));
     }
 
     /** Returns the instances that it is attached to. Only containers on one worker can share it. */
@@ -149,7 +171,13 @@ public record PlacedVolume(
 
     /** Returns the name of the replica, which becomes the volume's copy at the next failover. */
     public String replicaCopy() {
-        return id() + "-r" + location.failovers();
+        return location.replicaCopy().orElse(id() + "-r" + location.failovers());
+    }
+
+    /** Returns the volume after a migration. If it continues from its replica, its old copy becomes the replica. */
+    PlacedVolume migratedTo(String node, String copy) {
+        VolumeStatus.Location moved = location.movedTo(node, copy);
+        return at(copy.equals(replicaCopy()) ? moved.withReplicaCopy(Optional.of(location.copy())) : moved);
     }
 
     /** Returns the replica as its worker last reported it. */
@@ -158,7 +186,13 @@ public record PlacedVolume(
                 .map(node -> new VolumeStatus.Replica(node, replicaReport(view).flatMap(ObservedVolume::dataFrom)));
     }
 
-    Optional<ObservedVolume> replicaReport(StoreView view) {
+    /** Returns what its worker last reported of it. */
+    public Optional<ObservedVolume> report(StoreView view) {
+        return ObservedVolume.of(view, ObservedVolume.PREFIX + id(), location.node(), location.copy());
+    }
+
+    /** The same for its replica. */
+    public Optional<ObservedVolume> replicaReport(StoreView view) {
         return replicaNode()
                 .flatMap(node -> ObservedVolume.of(view, ObservedVolume.REPLICA_PREFIX + id(), node, replicaCopy()));
     }

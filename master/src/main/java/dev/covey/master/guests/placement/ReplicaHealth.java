@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says whether a volume has the replica that it should have. Covey never chooses another worker by itself, because the
- * user decides who gets the data.
+ * Says whether a volume has the replica that it should have. Covey chooses another worker by itself only for a
+ * protected instance.
  *
  * @param error of the last replication; empty if it succeeded
  * @param lagging whether the replica has been behind for too long

@@ -104,7 +104,7 @@ public final class VolumeStatusPlanner {
             VolumeStatus.Location location = volume.location();
             String copy = migrated.get(volume.id());
             if (copy != null) {
-                write(volume.at(location.movedTo(node, copy)));
+                write(volume.migratedTo(node, copy));
             } else if (location.node().equals(node)) {
                 write(volume);
             } else if (volume.isShared() || !location.provisioned()) {
@@ -315,7 +315,8 @@ public final class VolumeStatusPlanner {
                 old.previousNode(),
                 old.failovers(),
                 old.moves(),
-                unverified ? old.incarnation() : resources.view().incarnation()));
+                unverified ? old.incarnation() : resources.view().incarnation(),
+                old.replicaCopy()));
         volume.replicaNode().ifPresent(_ -> replicated.add(volume.id()));
         String error = report.map(ObservedVolume::why).orElse("");
         ReplicaHealth replica = ReplicaHealth.of(context, volume, error, lag);
@@ -384,11 +385,7 @@ public final class VolumeStatusPlanner {
     }
 
     private Optional<ObservedVolume> report(PlacedVolume volume) {
-        return ObservedVolume.of(
-                resources.view(),
-                ObservedVolume.PREFIX + volume.id(),
-                volume.location().node(),
-                volume.location().copy());
+        return volume.report(resources.view());
     }
 
     private VolumeStatus.State state(PlacedVolume volume, Optional<ObservedVolume> report, ReplicaHealth replica) {

@@ -107,6 +107,11 @@ public final class WorkerInventory {
         return need(instance, PlacedVolume::hasPoolOn, _ -> true);
     }
 
+    /** The same for the worker of the volumes' replicas, which have their room already. */
+    public ResourceRequirements needBesideReplicas(WorkerInstanceSpec instance) {
+        return need(instance, PlacedVolume::hasPoolOn, _ -> false);
+    }
+
     private ResourceRequirements need(
             WorkerInstanceSpec instance, BiPredicate<PlacedVolume, String> usable, Predicate<PlacedVolume> needsRoom) {
         FlavorSpec size = InstanceShape.size(resources, instance);

@@ -5,8 +5,10 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
@@ -20,6 +22,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,6 +50,11 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
                                 Column.of("Driver", "driver"),
                                 Column.of("Source", "source"),
                                 Column.of("Workers", "nodes")),
+                ApiEndpoint.reads(
+                        ApiEndpoint.SELF + "/pool-usage",
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists how full each pool is on each worker.", PoolUsageView.class),
+                        this::usage),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ALL,
@@ -64,6 +72,13 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
     private static EndpointDoc starts(String summary, Class<?> request) {
         return new EndpointDoc(
                 TAG, summary, EndpointDoc.Payload.of(request), 202, EndpointDoc.Payload.of(OperationView.class));
+    }
+
+    private ApiResponse usage(ApiCall call) {
+        Resources resources = executor.reading(call).resources();
+        return ApiResponse.json(new ResourceList<>(
+                ListHandler.select(call, PoolUsageView.list(resources)),
+                resources.view().revision()));
     }
 
     private ApiResponse create(ApiCall call) {

@@ -1,21 +1,23 @@
 package dev.covey.master.guests.volumes;
 
-import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Kind;
+import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.runtime.resource.Resources;
 
 /**
- * Starts an operation on a volume.
+ * Starts an operation on a volume, or on all volumes of an instance.
  *
  * @param id that the operation will have
- * @param volume id or name
- * @param snapshot its name; empty if the action has none
+ * @param asked names its volume or instance by id or name
  */
-record StartVolumeAction(String id, VolumeAction what, String volume, String snapshot) implements Command {
+record StartVolumeAction(String id, VolumeAction what, VolumeAction.Parameters asked) implements Command {
 
     @Override
     public Kind kind() {
@@ -29,11 +31,21 @@ record StartVolumeAction(String id, VolumeAction what, String volume, String sna
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        PlacedVolume found = PlacedVolume.find(context.resources(), volume);
-        CommandPlan plan = new StartOperation(
-                        id, what.type(), found.name(), new VolumeAction.Parameters(found.id(), snapshot))
-                .plan(context);
-        what.check(context.resources(), found, snapshot, plan.builder());
+        Resources resources = context.resources();
+        boolean ofInstance = asked.instance().isPresent();
+        if (ofInstance || what == VolumeAction.VERIFY) {
+            FeatureLevel.of(resources.view())
+                    .require(2, ofInstance ? "A snapshot of an instance" : "Verifying a replica");
+        }
+        Resource<?, ?> subject = ofInstance
+                ? resources.find(GuestKinds.WORKER_INSTANCE, asked.instance().get())
+                : resources.find(GuestKinds.VOLUME, asked.volume());
+        var parameters = new VolumeAction.Parameters(
+                ofInstance ? "" : subject.id(),
+                asked.snapshot(),
+                asked.instance().map(_ -> subject.id()));
+        CommandPlan plan = new StartOperation(id, what.type(), subject.name(), parameters).plan(context);
+        var _ = what.check(resources, parameters, plan.builder());
         return plan;
     }
 }

@@ -11,17 +11,26 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
+import java.util.Optional;
 
 /** The operations that a volume's worker carries out on request. */
 public enum VolumeAction {
     SNAPSHOT("volume-snapshot", "Take the snapshot"),
     ROLL_BACK("volume-rollback", "Restore the snapshot's data"),
     DELETE_SNAPSHOT("volume-snapshot-delete", "Delete the snapshot"),
-    REPLICATE("volume-replicate", "Update the replica");
+    REPLICATE("volume-replicate", "Update the replica"),
+    VERIFY("volume-verify", "Compare the volume with its replica");
 
-    /** The volume's id, and the snapshot's name. */
+    /**
+     * What an operation acts on.
+     *
+     * @param volume its id; empty with an instance
+     * @param snapshot its name; empty if the action has none
+     * @param instance its id, to act on all of its volumes
+     */
     @StoredAt("parameters/volume")
-    record Parameters(String volume, String snapshot) {}
+    record Parameters(String volume, String snapshot, Optional<String> instance) {}
 
     private final String type;
     private final String stage;
@@ -39,7 +48,13 @@ public enum VolumeAction {
         return stage;
     }
 
-    /** Refuses the action unless it can run now. The request and the job both check. */
+    /** Returns the volumes to act on, and refuses unless that can be done now. The request and the job both check. */
+    List<PlacedVolume> check(Resources resources, Parameters asked, TransactionBuilder builder) {
+        List<PlacedVolume> volumes = SnapshotScope.of(resources, this, asked);
+        volumes.forEach(volume -> check(resources, volume, asked.snapshot(), builder));
+        return volumes;
+    }
+
     void check(Resources resources, PlacedVolume volume, String snapshot, TransactionBuilder builder) {
         VolumeChecks.requireReady(volume);
         VolumeChecks.requireNotMigrating(resources, volume, builder);
@@ -70,7 +85,7 @@ public enum VolumeAction {
             case DELETE_SNAPSHOT -> {
                 var _ = find(volume, snapshot);
             }
-            case REPLICATE ->
+            case REPLICATE, VERIFY ->
                 FieldChecks.require(
                         volume.replicaNode()
                                 .flatMap(node -> resources.get(CoreKinds.NODE, node))

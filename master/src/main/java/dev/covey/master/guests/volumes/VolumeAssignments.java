@@ -69,6 +69,13 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
                 Optional.of(reported.getReplicatedMillis())
                         .filter(millis -> millis > 0)
                         .map(Instant::ofEpochMilli),
-                Optional.of(reported.getRecentStart()).filter(start -> start != 0));
+                Optional.of(reported.getRecentStart()).filter(start -> start != 0),
+                Optional.of(reported.getVerifiedMillis())
+                        .filter(millis -> millis > 0)
+                        .map(Instant::ofEpochMilli),
+                Optional.of(reported.getPoolTotalBytes())
+                        .filter(total -> total > 0)
+                        .map(total -> new ObservedVolume.PoolSpace(
+                                Math.clamp(reported.getPoolUsedBytes(), 0, total), total)));
     }
 }

@@ -27,14 +27,20 @@ public final class VolumeDataLoss {
             new DataLossRule(VolumeDecision.PREFIX, VolumeDataLoss::ofDecision),
             StartOperation.destroying(
                     VolumeAction.ROLL_BACK.type(),
-                    operation -> "Everything that was written to volume '%s' since snapshot '%s' is discarded."
-                            .formatted(operation.subject(), snapshot(operation))),
+                    operation -> "Everything that was written to %s since snapshot '%s' is discarded."
+                            .formatted(subject(operation), snapshot(operation))),
             StartOperation.destroying(
                     VolumeAction.DELETE_SNAPSHOT.type(),
-                    operation -> "Snapshot '%s' of volume '%s' is deleted."
-                            .formatted(snapshot(operation), operation.subject())));
+                    operation -> "Snapshot '%s' of %s is deleted.".formatted(snapshot(operation), subject(operation))));
 
     private VolumeDataLoss() {}
+
+    private static String subject(OperationSpec operation) {
+        boolean ofInstance = OperationParameters.of(operation, VolumeAction.Parameters.class)
+                .instance()
+                .isPresent();
+        return "%s '%s'".formatted(ofInstance ? "the volumes of instance" : "volume", operation.subject());
+    }
 
     private static String snapshot(OperationSpec operation) {
         return OperationParameters.of(operation, VolumeAction.Parameters.class).snapshot();

@@ -25,6 +25,7 @@ import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** REST endpoints for volumes and their snapshots. */
@@ -34,6 +35,7 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
     private static final String ALL = ApiEndpoint.SELF + "/volumes";
     private static final String ONE = ALL + "/{volume}";
     private static final String SNAPSHOT = ONE + "/snapshots/{snapshot}";
+    private static final String OF_INSTANCE = ApiEndpoint.SELF + "/instances/{instance}/volume-snapshots";
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
@@ -86,7 +88,9 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         Column.of(
                                         "Replica",
                                         "replication",
-                                        "on {nodeName}, every {everyMinutes} min, losing at most {maxDataLossMinutes} min[, with data from {dataFrom:date}]")
+                                        "on {nodeName}, every {everySeconds:seconds}, losing at most {maxDataLossMinutes} min[, with data from {dataFrom:date}]")
+                                .detail(),
+                        Column.of("Verified", "replication", "{verifiedAt:date}")
                                 .detail(),
                         Column.of("Last failover", "status.failover", "{at:date}[, to data from {dataFrom:date}]")
                                 .detail(),
@@ -103,9 +107,31 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         call -> start(call, VolumeAction.REPLICATE, "")),
                 write(
                         RequestMethod.POST,
+                        ONE + ":verify",
+                        starts("Compares all of a volume with its replica, and repairs the replica."),
+                        call -> start(call, VolumeAction.VERIFY, "")),
+                write(
+                        RequestMethod.POST,
+                        OF_INSTANCE,
+                        starts(
+                                "Takes a snapshot of all volumes of an instance, at one moment.",
+                                EndpointDoc.Payload.of(VolumeSnapshotRequest.class)),
+                        call -> startOnInstance(call, VolumeAction.SNAPSHOT, newName(call))),
+                write(
+                        RequestMethod.POST,
+                        OF_INSTANCE + "/{snapshot}:rollback",
+                        starts("Returns all volumes of an instance to a snapshot's data."),
+                        call -> startOnInstance(call, VolumeAction.ROLL_BACK, call.variable("snapshot"))),
+                write(
+                        RequestMethod.DELETE,
+                        OF_INSTANCE + "/{snapshot}",
+                        starts("Deletes a snapshot of an instance."),
+                        call -> startOnInstance(call, VolumeAction.DELETE_SNAPSHOT, call.variable("snapshot"))),
+                write(
+                        RequestMethod.POST,
                         ONE + "/snapshots",
                         starts("Takes a snapshot of a volume.", EndpointDoc.Payload.of(VolumeSnapshotRequest.class)),
-                        this::snapshot),
+                        call -> start(call, VolumeAction.SNAPSHOT, newName(call))),
                 write(
                         RequestMethod.POST,
                         SNAPSHOT + ":rollback",
@@ -130,15 +156,18 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
         return new EndpointDoc(TAG, summary, request, 202, EndpointDoc.Payload.of(OperationView.class));
     }
 
-    private ApiResponse snapshot(ApiCall call) {
-        return start(
-                call,
-                VolumeAction.SNAPSHOT,
-                DisplayNames.normalized(call.body(VolumeSnapshotRequest.class).name()));
+    private static String newName(ApiCall call) {
+        return DisplayNames.normalized(call.body(VolumeSnapshotRequest.class).name());
+    }
+
+    private ApiResponse startOnInstance(ApiCall call, VolumeAction action, String snapshot) {
+        var asked = new VolumeAction.Parameters("", snapshot, Optional.of(call.variable("instance")));
+        return executor.accept(call, new StartVolumeAction(ids.id(), action, asked));
     }
 
     private ApiResponse start(ApiCall call, VolumeAction action, String snapshot) {
-        return executor.accept(call, new StartVolumeAction(ids.id(), action, call.variable("volume"), snapshot));
+        var asked = new VolumeAction.Parameters(call.variable("volume"), snapshot, Optional.empty());
+        return executor.accept(call, new StartVolumeAction(ids.id(), action, asked));
     }
 
     /**

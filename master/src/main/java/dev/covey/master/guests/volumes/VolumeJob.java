@@ -52,10 +52,15 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
         context.stage(action.stage());
         Resources resources = context.resources();
         var asked = context.parameters(VolumeAction.Parameters.class);
-        PlacedVolume volume = PlacedVolume.find(resources, asked.volume());
+        PlacedVolume volume = asked.instance()
+                .map(instance -> PlacedVolume.attachedTo(
+                        resources,
+                        resources.require(GuestKinds.WORKER_INSTANCE, instance).spec()))
+                .flatMap(attached -> attached.stream().findFirst())
+                .orElseGet(() -> PlacedVolume.find(resources, asked.volume()));
         String name = asked.snapshot();
         String id = "s" + context.operation().substring(0, 8);
-        if (volume.snapshots().stream().anyMatch(each -> each.id().equals(id))) {
+        if (volume.hasSnapshot(id)) {
             return "snapshot " + name;
         }
         if (context.isResumed() && action == VolumeAction.ROLL_BACK) {
@@ -68,22 +73,26 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
                 && volume.snapshots().stream().noneMatch(each -> each.name().equals(name))) {
             return "snapshot " + name;
         }
-        action.check(resources, volume, name, new TransactionBuilder(resources.view()));
-        VolumeRequest.Builder request = VolumeRequest.newBuilder().setVolume(volume.id());
+        List<PlacedVolume> volumes = action.check(resources, asked, new TransactionBuilder(resources.view()));
+        VolumeRequest.Builder request = VolumeRequest.newBuilder()
+                .setVolume(volumes.getFirst().id())
+                .addAllFurtherVolumes(
+                        volumes.stream().skip(1).map(PlacedVolume::id).toList());
         switch (action) {
             case SNAPSHOT -> {
                 start(context, volume, request.setTakeSnapshot(id)).awaitEnd();
-                commands.run(context, "record", new RecordSnapshot(volume, id, Optional.of(name)));
+                commands.run(context, "record", new RecordSnapshot(volumes, id, Optional.of(name)));
             }
             case ROLL_BACK -> {
-                request.setRollBack(VolumeAction.find(volume, name).id());
+                request.setRollBack(VolumeAction.find(volumes.getFirst(), name).id());
                 awaitRollback(() -> start(context, volume, request));
             }
             case DELETE_SNAPSHOT -> {
-                String old = VolumeAction.find(volume, name).id();
+                String old = VolumeAction.find(volumes.getFirst(), name).id();
                 start(context, volume, request.setDeleteSnapshot(old)).awaitEnd();
-                commands.run(context, "record", new RecordSnapshot(volume, old, Optional.empty()));
+                commands.run(context, "record", new RecordSnapshot(volumes, old, Optional.empty()));
             }
+            case VERIFY -> start(context, volume, request.setVerify(true)).awaitEnd();
             case REPLICATE -> start(context, volume, request.setReplicate(true)).awaitEnd();
         }
         return name.isEmpty() ? "volume " + volume.name() : "snapshot " + name;
@@ -116,9 +125,9 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
     /**
      * Records that a snapshot was taken or, without a name, deleted.
      *
-     * @param before the volume as it was when its worker was asked
+     * @param volumes as they were when their worker was asked
      */
-    private record RecordSnapshot(PlacedVolume before, String id, Optional<String> name) implements Command {
+    private record RecordSnapshot(List<PlacedVolume> volumes, String id, Optional<String> name) implements Command {
 
         @Override
         public Kind kind() {
@@ -132,8 +141,16 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
 
         @Override
         public CommandPlan plan(CommandContext context) {
-            PlacedVolume volume = PlacedVolume.find(context.resources(), before.id());
             TransactionBuilder builder = context.newTransaction();
+            volumes.forEach(before -> update(before, context, builder));
+            return CommandPlan.of(
+                    builder,
+                    volumes.getFirst().resource().key(),
+                    "name " + volumes.getFirst().name());
+        }
+
+        private void update(PlacedVolume before, CommandContext context, TransactionBuilder builder) {
+            PlacedVolume volume = PlacedVolume.find(context.resources(), before.id());
             List<VolumeSpec.VolumeSnapshot> all = new ArrayList<>(volume.snapshots());
             all.removeIf(each -> each.id().equals(id));
             if (name.isPresent()) {
@@ -150,10 +167,7 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
                         volume.spec().bytes(),
                         volume.location().failovers()));
             }
-            return CommandPlan.of(
-                    builder.update(volume.resource(), volume.spec().withSnapshots(all)),
-                    volume.resource().key(),
-                    "name " + volume.name());
+            builder.update(volume.resource(), volume.spec().withSnapshots(all));
         }
     }
 }

@@ -31,6 +31,7 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
                 spec.origin().node(),
                 spec.origin().image(),
                 replication.map(VolumeSpec.Replication::node).orElse(""),
+                replication.map(VolumeSpec.Replication::intervalSeconds),
                 replication.map(VolumeSpec.Replication::everyMinutes),
                 replication.flatMap(VolumeSpec.Replication::maxLossMinutes));
     }
@@ -61,6 +62,9 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
         if (write.changes(volume.resource(), next)) {
             VolumeChecks.requireNotMigrating(write.resources(), volume, write.builder());
         }
+        if (!next.replication().equals(old.replication())) {
+            replicateOthersAlike(volume, next.replication(), write);
+        }
         return next;
     }
 
@@ -76,15 +80,55 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
             FieldChecks.require(
                     namesNode
                             || (settings.replicateEveryMinutes().isEmpty()
+                                    && settings.replicateEverySeconds().isEmpty()
                                     && settings.maxDataLossMinutes().isEmpty()),
                     "replicateTo",
                     "is required with an interval or a limit on data loss.");
             return Optional.empty();
         }
-        return Optional.of(new VolumeSpec.Replication(
+        return Optional.of(VolumeSpec.Replication.every(
+                intervalSeconds(settings, write),
                 namesNode ? replicaNode(write.resources(), volume, settings.replicateTo()) : settings.replicateTo(),
-                settings.replicateEveryMinutes().orElse(DEFAULT_MINUTES),
                 settings.maxDataLossMinutes()));
+    }
+
+    private static int intervalSeconds(VolumeSettings settings, SettingsWrite write) {
+        if (!write.gives("replicateEveryMinutes")) {
+            return settings.replicateEverySeconds().orElse(60 * DEFAULT_MINUTES);
+        }
+        FieldChecks.require(
+                !write.gives("replicateEverySeconds"),
+                "replicateEveryMinutes",
+                "cannot be combined with an interval in seconds.");
+        int minutes = settings.replicateEveryMinutes().orElse(DEFAULT_MINUTES);
+        FieldChecks.range("replicateEveryMinutes", minutes, 1, VolumeSpec.Replication.MAX_MINUTES);
+        return 60 * minutes;
+    }
+
+    /** The volumes of a protected instance share one replication, so a change to one applies to all. */
+    private static void replicateOthersAlike(
+            PlacedVolume volume, Optional<VolumeSpec.Replication> replication, SettingsWrite write) {
+        Resources resources = write.resources();
+        resources
+                .get(GuestKinds.WORKER_INSTANCE, volume.spec().instance())
+                .filter(instance -> instance.spec().options().protect())
+                .ifPresent(instance -> {
+                    FieldChecks.require(
+                            replication.isPresent(),
+                            "replicateTo",
+                            "cannot be removed while instance '%s' is protected.".formatted(instance.name()));
+                    for (PlacedVolume other : PlacedVolume.attachedTo(resources, instance.spec())) {
+                        if (!other.id().equals(volume.id()) && !other.isShared()) {
+                            Optional<String> node = write.gives("replicateTo")
+                                    ? replication.map(each -> replicaNode(resources, other, each.node()))
+                                    : other.spec().replication().map(VolumeSpec.Replication::node);
+                            write.builder()
+                                    .update(
+                                            other.resource(),
+                                            other.spec().withReplication(node.map(replication.orElseThrow()::to)));
+                        }
+                    }
+                });
     }
 
     private static String replicaNode(Resources resources, PlacedVolume volume, String id) {

@@ -16,9 +16,10 @@ import java.util.Optional;
  * @param node Its first worker; empty for the worker of the first instance that uses it.
  * @param image A qcow2 or raw image with its initial content; empty for none.
  * @param replicateTo The worker that keeps a replica; empty for no replication.
- * @param replicateEveryMinutes The time between replications. Default: 15 minutes.
+ * @param replicateEverySeconds The time between replications, from 10 seconds. Default: 15 minutes.
+ * @param replicateEveryMinutes The time between replications, as an alternative to replicateEverySeconds.
  * @param maxDataLossMinutes The longest span of writes that a failover may lose without a confirmation. Default: twice
- *     the interval.
+ *     the interval, and at least 2 minutes.
  */
 public record VolumeSettings(
         @Setting(
@@ -39,7 +40,18 @@ public record VolumeSettings(
         @Setting(byDefault = "\"\"", refersTo = NodeSpec.class)
         String replicateTo,
 
-        @Setting(option = "--every", format = ValueFormat.MINUTES, min = 1, max = VolumeSpec.Replication.MAX_MINUTES)
+        @Setting(
+                option = "--every",
+                format = ValueFormat.SECONDS,
+                min = VolumeSpec.Replication.MIN_SECONDS,
+                max = 60L * VolumeSpec.Replication.MAX_MINUTES)
+        Optional<Integer> replicateEverySeconds,
+
+        @Setting(
+                option = Setting.NO_OPTION,
+                format = ValueFormat.MINUTES,
+                min = 1,
+                max = VolumeSpec.Replication.MAX_MINUTES)
         Optional<Integer> replicateEveryMinutes,
 
         @Setting(

@@ -1,5 +1,6 @@
 package dev.covey.master.guests.volumes;
 
+import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
@@ -42,11 +43,18 @@ public record VolumeView(
      * The standby copy of a volume.
      *
      * @param nodeName Its worker, or "(removed)".
+     * @param everyMinutes The interval, rounded up.
      * @param maxDataLossMinutes The longest span of writes that a failover may lose without a confirmation.
      * @param dataFrom When its data was current; absent until the first replication is complete.
+     * @param verifiedAt When all of it was last compared with the volume; absent if it never was.
      */
     public record ReplicationView(
-            String nodeName, int everyMinutes, long maxDataLossMinutes, Optional<Instant> dataFrom) {}
+            String nodeName,
+            int everySeconds,
+            int everyMinutes,
+            long maxDataLossMinutes,
+            Optional<Instant> dataFrom,
+            Optional<Instant> verifiedAt) {}
 
     /** A snapshot of a volume. */
     public record SnapshotView(String name, Instant at, long bytes) {}
@@ -117,19 +125,16 @@ public record VolumeView(
     private static ReplicationView replication(
             PlacedVolume volume, VolumeSpec.Replication replication, ViewContext context) {
         String worker = context.name(CoreKinds.NODE, volume.replicaNode().orElse(replication.node()));
-        return worker.isEmpty()
-                ? new ReplicationView(
-                        "(removed)",
-                        replication.everyMinutes(),
-                        replication.maxLoss().toMinutes(),
-                        Optional.empty())
-                : new ReplicationView(
-                        worker,
-                        replication.everyMinutes(),
-                        replication.maxLoss().toMinutes(),
-                        volume.resource()
-                                .status()
-                                .flatMap(VolumeStatus::replica)
-                                .flatMap(VolumeStatus.Replica::dataFrom));
+        return new ReplicationView(
+                worker.isEmpty() ? "(removed)" : worker,
+                replication.intervalSeconds(),
+                replication.everyMinutes(),
+                replication.maxLoss().toMinutes(),
+                volume.resource()
+                        .status()
+                        .flatMap(VolumeStatus::replica)
+                        .flatMap(VolumeStatus.Replica::dataFrom)
+                        .filter(_ -> !worker.isEmpty()),
+                volume.report(context.resources().view()).flatMap(ObservedVolume::verifiedAt));
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.guests.instances.ProtectionView;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.ObservedVolume;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -17,7 +16,6 @@ import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
-import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,13 +32,20 @@ final class FailoverSafetyTest extends PlacementFixture {
         put(
                 ObservedVolume.REPLICA_PREFIX + volume,
                 new ObservedVolume(
-                        "c", volume + "-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(dataFrom), recentStart));
+                        "c",
+                        volume + "-r0",
+                        1,
+                        ReportedState.ACTIVE,
+                        "",
+                        false,
+                        Optional.of(dataFrom),
+                        recentStart,
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     private void createReplicatedMachine(int everyMinutes) {
-        TransactionBuilder level = new TransactionBuilder(engine.store.view());
-        FeatureLevel.latest().addTo(level);
-        engine.seed.commit(level);
+        finalizeUpgrade();
         createGuest("", Optional.of(new VolumeSpec.Replication("c", everyMinutes)));
         replicate("root", engine.clock.instant(), Optional.empty());
     }
@@ -161,5 +166,20 @@ final class FailoverSafetyTest extends PlacementFixture {
         assertThat(status().why()).contains(why.isEmpty() ? "may still be booting" : why);
         replicate("root", dataFrom, Optional.empty());
         assertThat(status().node()).isEqualTo(why.isEmpty() ? "c" : "a");
+    }
+
+    @Test
+    void theFirstMessageOfALateWorkerCausesNoFailover() {
+        createReplicatedMachine(15);
+        Instant dataFrom = engine.clock.instant();
+        lost.put("a", engine.clock.nanos());
+        engine.clock.advance(Duration.ofMinutes(1));
+        replicate("root", dataFrom, Optional.of(7L));
+        engine.pass(Duration.ofMinutes(1));
+
+        returning.add("a");
+        engine.pass(Duration.ofSeconds(10));
+
+        assertThat(status().node()).isEqualTo("a");
     }
 }

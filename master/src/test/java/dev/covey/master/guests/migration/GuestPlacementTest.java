@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.instances.GuestItemBuilder;
 import dev.covey.master.guests.instances.InstanceWorkload;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.ObservedVolume;
@@ -354,5 +355,36 @@ final class GuestPlacementTest extends PlacementFixture {
         engine.seed.delete(CoreKinds.NODE, "a");
         lose("a");
         assertOwner("c", "root-r0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ACTIVE, b, root-r0, a, root-0", "REFUSED, a, root-0, b, root-r0"})
+    void aMoveToTheReplicasWorkerSwapsTheTwoCopies(
+            ReportedState answer, String owner, String copy, String replicaNode, String replica) {
+        finalizeUpgrade();
+        createGuest("", Optional.of(new VolumeSpec.Replication("b", 5)));
+        advance(InstanceMigration.Phase.COPYING);
+        advance(InstanceMigration.Phase.COMMITTED);
+        assertThat(assignedCopies())
+                .as("the source may have to take the guest back")
+                .containsExactly("volume/root b root-r0");
+
+        report("b", answer, 1);
+
+        assertThat(assignedCopies())
+                .containsExactly(
+                        "replica/root %s %s".formatted(replicaNode, replica),
+                        "volume/root %s %s".formatted(owner, copy));
+    }
+
+    private List<String> assignedCopies() {
+        return new GuestItemBuilder(resources(), (_, _) -> "")
+                .volume(PlacedVolume.find(resources(), "root")).stream()
+                        .map(placed -> String.join(
+                                " ",
+                                placed.item().getKey(),
+                                placed.node(),
+                                placed.item().getVolume().getCopy()))
+                        .toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.covey.master.guests.migration;
 
 import dev.covey.master.cluster.membership.NodeMapping;
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.instances.ProtectionController;
 import dev.covey.master.guests.instances.status.InstancesController;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.ObservedVolume;
@@ -10,6 +11,7 @@ import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.ReportedState;
 import dev.covey.model.cluster.CoreKinds;
@@ -33,9 +35,11 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Three workers and the controllers that place a guest and its volumes. The test sends the reports. */
@@ -46,9 +50,14 @@ abstract class PlacementFixture {
             new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of("vmbr0"));
 
     final Map<String, Long> lost = new HashMap<>();
+
+    /** The lost workers that have connected again, but have not confirmed an answer yet. */
+    final Set<String> returning = new HashSet<>();
+
     final EngineFixture engine = new EngineFixture(
             new InstancesController(new Heartbeats(), new MigrationArbiter()),
             new DrainMigrationController(),
+            new ProtectionController(),
             new VolumeContactController(new Heartbeats()));
 
     private final class Heartbeats implements NodeLiveness {
@@ -59,12 +68,12 @@ abstract class PlacementFixture {
 
         @Override
         public Optional<Long> lastHeard(String node) {
-            return Optional.of(lost.getOrDefault(node, engine.clock.nanos()));
+            return returning.contains(node) ? Optional.of(engine.clock.nanos()) : lastTwoWayContact(node);
         }
 
         @Override
         public Optional<Long> lastTwoWayContact(String node) {
-            return lastHeard(node);
+            return Optional.of(lost.getOrDefault(node, engine.clock.nanos()));
         }
 
         @Override
@@ -123,6 +132,7 @@ abstract class PlacementFixture {
                 "",
                 Optional.of(hardware),
                 List.of(),
+                false,
                 false);
         engine.seed.create(
                 "root",
@@ -164,5 +174,11 @@ abstract class PlacementFixture {
                         new SeededIdGenerator(1),
                         new CommandActor("anna", AccessRole.ADMIN)))
                 .builder());
+    }
+
+    void finalizeUpgrade() {
+        TransactionBuilder level = new TransactionBuilder(engine.store.view());
+        FeatureLevel.latest().addTo(level);
+        engine.seed.commit(level);
     }
 }

@@ -41,6 +41,8 @@ final class ApiCollectionsTest {
             "A summary of other resources.",
             SELF + "/nodes/{node}/claims",
             "Derived from other resources.",
+            SELF + "/pool-usage",
+            "Derived from the workers' reports.",
             SELF + "/unreadable-rows",
             "Faults that the active master has met.",
             SELF + "/metrics",

@@ -45,6 +45,8 @@ public record NodeSpec(
         Set<NodePurpose> purposes,
         @SinceLevel(2) Optional<TrafficQuota> trafficQuota)
         implements ResourceSpec, Claimant, NodeSpecBuilder.With {
+    /** The label of a node that an elastic cluster has created. Its value is the id of the instance. */
+    public static final String INSTANCE_LABEL = "instance";
 
     /** Minimum value of {@code standInSeconds}. */
     public static final int MIN_STAND_IN = 10;

@@ -24,10 +24,14 @@ public record VolumeMount(
     public VolumeMount {
         FieldChecks.id("volume", volume);
         FieldChecks.text("serial", serial, 0, DisplayNames.MAX_LENGTH);
-        boolean plain = path.length() <= 255
+        FieldChecks.that(isPlain(path), "path", "an absolute path such as /var/lib/data", path);
+    }
+
+    /** Returns whether a mount can have this path. */
+    public static boolean isPlain(String path) {
+        return path.length() <= 255
                 && path.matches("/?|(/[A-Za-z0-9_.@+-]+)+")
                 && !(path + "/").matches(".*/\\.\\.?/.*");
-        FieldChecks.that(plain, "path", "an absolute path such as /var/lib/data", path);
     }
 
     /** Creates a mount whose disk is known by the volume's name. */

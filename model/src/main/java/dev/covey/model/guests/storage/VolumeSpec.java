@@ -4,6 +4,7 @@ import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceSpec;
+import dev.covey.model.SinceLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,9 +60,16 @@ public record VolumeSpec(
      *
      * @param node id of that worker
      * @param maxLossMinutes the most that a failover may lose, if that was set; see {@link #maxLoss}
+     * @param everySeconds the interval if it is no multiple of a minute; {@code everyMinutes} is then rounded up
      */
     @OmitsAbsentFields
-    public record Replication(String node, int everyMinutes, Optional<Integer> maxLossMinutes) {
+    public record Replication(
+            String node,
+            int everyMinutes,
+            Optional<Integer> maxLossMinutes,
+            @SinceLevel(2) Optional<Integer> everySeconds) {
+        /** The shortest interval. */
+        public static final int MIN_SECONDS = 10;
 
         /** The longest interval: one week. */
         public static final int MAX_MINUTES = 7 * 24 * 60;
@@ -76,10 +84,30 @@ public record VolumeSpec(
 
         /** Creates a replication with the default limit on data loss. */
         public Replication(String node, int everyMinutes) {
-            this(node, everyMinutes, Optional.empty());
+            this(node, everyMinutes, Optional.empty(), Optional.empty());
         }
 
-        /** Returns the longest span of writes that a failover may lose; by default twice the interval. */
+        /** Returns a replication with an interval in seconds. */
+        public static Replication every(int seconds, String node, Optional<Integer> maxLossMinutes) {
+            FieldChecks.range("replicateEverySeconds", seconds, MIN_SECONDS, 60 * MAX_MINUTES);
+            return new Replication(
+                    node,
+                    Math.ceilDiv(seconds, 60),
+                    maxLossMinutes,
+                    Optional.of(seconds).filter(_ -> seconds % 60 != 0));
+        }
+
+        /** Returns the time between two replications. */
+        public int intervalSeconds() {
+            return everySeconds.orElse(60 * everyMinutes);
+        }
+
+        /** Returns the same replication to the worker with this id. */
+        public Replication to(String other) {
+            return new Replication(other, everyMinutes, maxLossMinutes, everySeconds);
+        }
+
+        /** Returns the longest span of writes that a failover may lose; by default twice {@link #everyMinutes}. */
         public Duration maxLoss() {
             return Duration.ofMinutes(maxLossMinutes.orElse(2 * everyMinutes));
         }

@@ -1,5 +1,6 @@
 package dev.covey.model.guests.storage;
 
+import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.StateEnum;
 import java.time.Instant;
@@ -56,7 +57,9 @@ public record VolumeStatus(
      * @param failovers how often a replica has taken the place of the volume
      * @param moves how often it has changed workers; of two copies, the one with more moves is the newer
      * @param incarnation the last incarnation of the cluster that has known this to be the newest copy
+     * @param replicaCopy the name of the replica's data, if that is not derived from {@code failovers}
      */
+    @OmitsAbsentFields
     public record Location(
             String node,
             String copy,
@@ -65,11 +68,30 @@ public record VolumeStatus(
             String previousNode,
             int failovers,
             int moves,
-            long incarnation) {
+            long incarnation,
+            Optional<String> replicaCopy) {
+        /** Creates a location whose replica has the derived name. */
+        public Location(
+                String node,
+                String copy,
+                boolean provisioned,
+                boolean released,
+                String previousNode,
+                int failovers,
+                int moves,
+                long incarnation) {
+            this(node, copy, provisioned, released, previousNode, failovers, moves, incarnation, Optional.empty());
+        }
+
+        /** Returns the same location with another name for the replica's data. */
+        public Location withReplicaCopy(Optional<String> name) {
+            return new Location(node, copy, provisioned, released, previousNode, failovers, moves, incarnation, name);
+        }
 
         /** Returns the location after a move to another worker. */
         public Location movedTo(String otherNode, String otherCopy) {
-            return new Location(otherNode, otherCopy, provisioned, false, node, failovers, moves + 1, incarnation);
+            return new Location(
+                    otherNode, otherCopy, provisioned, false, node, failovers, moves + 1, incarnation, replicaCopy);
         }
 
         /** Returns the location after a failover to the replica. */

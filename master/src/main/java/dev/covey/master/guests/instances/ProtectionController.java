@@ -1,0 +1,291 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.instances.status.ObservedInstance;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.InstanceShape;
+import dev.covey.master.guests.scheduler.WorkerInventory;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.Key;
+import dev.covey.model.PluralForms;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.nodes.NodePurpose;
+import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Carries out the option {@code protect}, with one key for each such instance (decision 121). It gives each of the
+ * image's {@code VOLUME}s a volume, and keeps all volumes replicated to one worker that could run the instance.
+ */
+public final class ProtectionController implements Controller {
+    /** The size of a new volume, unless the instance has a disk size or its worker has little room. */
+    private static final long DEFAULT_VOLUME_BYTES = 10L << 30;
+
+    private static final int DEFAULT_MINUTES = 1;
+
+    /** Room on other workers comes from many rows, so it is polled. */
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+
+    @Override
+    public String name() {
+        return "protection";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(
+                Key.specPrefix(GuestKinds.INSTANCE),
+                Key.statusPrefix(GuestKinds.INSTANCE),
+                Key.specPrefix(GuestKinds.VOLUME),
+                Key.statusPrefix(GuestKinds.VOLUME),
+                Key.specPrefix(CoreKinds.NODE),
+                ObservedInstance.PREFIX);
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(
+                ControllerOutput.update(GuestKinds.INSTANCE),
+                ControllerOutput.update(GuestKinds.VOLUME),
+                ControllerOutput.creation(CoreKinds.EVENT));
+    }
+
+    @Override
+    public Collection<String> keys(Resources resources) {
+        return resources.list(GuestKinds.WORKER_INSTANCE).stream()
+                .filter(instance -> instance.spec().options().protect())
+                .map(Resource::id)
+                .toList();
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, Resources resources) {
+        if (change.key().startsWith(Key.specPrefix(CoreKinds.NODE))) {
+            return List.of(EVERY_KEY);
+        }
+        String id = change.key().substring(change.key().lastIndexOf('/') + 1);
+        String instance = resources
+                .get(GuestKinds.VOLUME, id)
+                .map(volume -> volume.spec().instance())
+                .orElse(id);
+        return resources
+                .get(GuestKinds.WORKER_INSTANCE, instance)
+                .filter(found -> found.spec().options().protect())
+                .map(Resource::id)
+                .stream()
+                .toList();
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Resources resources = context.resources();
+        return resources
+                .get(GuestKinds.WORKER_INSTANCE, key)
+                .filter(instance -> instance.spec().options().protect()
+                        && instance.spec().owner().isEmpty())
+                .filter(instance -> instance.status()
+                        .filter(status -> !status.node().isEmpty()
+                                && !status.state().isWithdrawn()
+                                && status.state() != InstanceStatus.State.BLOCKED)
+                        .isPresent())
+                .filter(_ -> InstanceMigration.active(resources.view(), key).isEmpty())
+                .map(instance -> coverDeclaredPaths(instance, context).orElseGet(() -> replicate(instance, context)))
+                .orElse(ReconcilePlan.NOTHING);
+    }
+
+    /** Only the worker knows the {@code VOLUME}s of an imported image. The container mounts them at its next start. */
+    private static Optional<ReconcilePlan> coverDeclaredPaths(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, ReconcileContext context) {
+        WorkerInstanceSpec spec = instance.spec();
+        String node = instance.status().orElseThrow().node();
+        List<String> paths = ObservedInstance.of(context.view(), instance.id())
+                .filter(report ->
+                        report.node().equals(node) && spec.options().machine().isEmpty())
+                .stream()
+                .flatMap(report -> report.declaredPaths().stream())
+                .filter(path -> path.length() > 1 && VolumeMount.isPlain(path))
+                .filter(path -> spec.options().volumes().stream()
+                        .noneMatch(mount -> mount.path().equals(path)))
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length))
+                .limit(InstanceOptions.MAX_VOLUMES - spec.options().volumes().size())
+                .toList();
+        return paths.isEmpty() ? Optional.empty() : Optional.of(addVolumes(instance, paths, context));
+    }
+
+    private static ReconcilePlan addVolumes(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, List<String> paths, ReconcileContext context) {
+        Resources resources = context.untrackedResources();
+        long bytes = volumeBytes(instance, paths.size(), resources);
+        InstanceOptions options = instance.spec().options();
+        List<VolumeMount> mounts = new ArrayList<>(options.volumes());
+        Set<String> names = new LinkedHashSet<>();
+        TransactionBuilder builder = context.newTransaction();
+        for (String path : paths) {
+            String id = context.id("volume %s %s".formatted(instance.id(), path));
+            String name = DisplayNames.prefix(instance.name(), 32) + "-"
+                    + DisplayNames.prefix(path.substring(path.lastIndexOf('/') + 1), 20);
+            if (names.stream().anyMatch(name::equalsIgnoreCase)
+                    || resources.named(GuestKinds.VOLUME, name).isPresent()) {
+                name += "-" + id.substring(id.length() - 8);
+            }
+            names.add(name);
+            mounts.add(new VolumeMount(id, path));
+            builder.create(
+                    ResourceMeta.first(id, name, context.time()),
+                    VolumeSpec.of(bytes, "", new VolumeSpec.Origin("", "", "")).attachedTo(instance.id()));
+        }
+        builder.update(instance, instance.spec().with(options.withVolumes(mounts)));
+        return plan(
+                instance,
+                "gets %s of %d MiB: %s"
+                        .formatted(PluralForms.count(names.size(), "volume"), bytes >> 20, String.join(", ", names)),
+                builder,
+                context);
+    }
+
+    /** The new volumes take at most half of the room on their own worker, and on the largest other one. */
+    private static long volumeBytes(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, int count, Resources resources) {
+        String own = instance.status().orElseThrow().node();
+        WorkerInventory workers = new WorkerInventory(resources, _ -> false);
+        long elsewhere = resources.stream(CoreKinds.NODE)
+                .map(Resource::id)
+                .filter(node -> !node.equals(own) && workers.isOpen(node))
+                .mapToLong(workers::freeDiskBytes)
+                .max()
+                .orElse(Long.MAX_VALUE);
+        long room = Math.min(workers.freeDiskBytes(own), elsewhere) / 2 / count;
+        long asked = InstanceShape.size(resources, instance.spec()).diskBytes();
+        long bytes = Math.min(asked > 0 ? asked : DEFAULT_VOLUME_BYTES, room);
+        return Math.max(VolumeSpec.MIN_FILE_SYSTEM_BYTES, bytes - bytes % VolumeSpec.ALIGNMENT);
+    }
+
+    /** A worker that is only lost keeps its replicas, because they may be the last copies besides the volumes. */
+    private static ReconcilePlan replicate(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, ReconcileContext context) {
+        Resources resources = context.resources();
+        List<PlacedVolume> volumes = PlacedVolume.attachedTo(resources, instance.spec()).stream()
+                .filter(volume -> !volume.isShared())
+                .toList();
+        if (volumes.isEmpty()
+                || volumes.stream()
+                        .anyMatch(
+                                volume -> !volume.location().provisioned() || volume.isUnverified(resources.view()))) {
+            return ReconcilePlan.NOTHING;
+        }
+        if (volumes.stream().anyMatch(volume -> volume.spec().replication().isEmpty()) && !hasFilledVolumes(instance)) {
+            return ReconcilePlan.NOTHING;
+        }
+        Optional<Resource<NodeSpec, NodeStatus>> target = volumes.stream()
+                .flatMap(volume -> volume.replicaNode().stream())
+                .flatMap(node -> resources.get(CoreKinds.NODE, node).stream())
+                .filter(node -> node.spec().serves(NodePurpose.INSTANCES))
+                .findFirst()
+                .or(() -> chooseWorker(instance, context.untrackedResources()));
+        if (target.isEmpty()) {
+            return warnOnce(instance, context).withRequeueAfter(RETRY_INTERVAL);
+        }
+        String node = target.get().id();
+        if (volumes.stream()
+                .allMatch(volume -> volume.replicaNode().equals(Optional.of(node)) || !volume.hasPoolOn(node))) {
+            return ReconcilePlan.NOTHING;
+        }
+        VolumeSpec.Replication replication = volumes.stream()
+                .flatMap(volume -> volume.spec().replication().stream())
+                .findFirst()
+                .orElse(new VolumeSpec.Replication(node, DEFAULT_MINUTES))
+                .to(node);
+        TransactionBuilder builder = context.newTransaction();
+        // With the same configured worker, all replicas also follow a later migration alike.
+        volumes.stream()
+                .filter(volume -> volume.hasPoolOn(node))
+                .forEach(volume ->
+                        builder.update(volume.resource(), volume.spec().withReplication(Optional.of(replication))));
+        return plan(instance, "is replicated to '%s'".formatted(target.get().name()), builder, context);
+    }
+
+    /** A container's data moves into a new volume at its next start. A failover must not use a replica from before. */
+    private static boolean hasFilledVolumes(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        return instance.spec().options().machine().isPresent()
+                || instance.status()
+                        .filter(status -> status.state() == InstanceStatus.State.RUNNING)
+                        .flatMap(InstanceStatus::applied)
+                        .filter(applied ->
+                                applied.generation() == instance.meta().generation()
+                                        && !applied.afterRestart().contains("volumes"))
+                        .isPresent();
+    }
+
+    private static ReconcilePlan warnOnce(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, ReconcileContext context) {
+        EventSpec event = new EventSpec(
+                EventSpec.Severity.WARNING,
+                "instance_unprotected",
+                instance.key().toString(),
+                "Instance '%s' is not protected, because no other worker can run it and has room for its volumes. Add a worker, or make room on one."
+                        .formatted(instance.name()));
+        return context.untrackedResources().stream(CoreKinds.EVENT)
+                        .anyMatch(old -> old.spec().text().equals(event.text()))
+                ? ReconcilePlan.NOTHING
+                : ReconcilePlan.of(context.event(context.newTransaction(), event), "has no worker for its replicas");
+    }
+
+    /** Prefers another zone, which does not fail together with the instance's own. */
+    private static Optional<Resource<NodeSpec, NodeStatus>> chooseWorker(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, Resources resources) {
+        String own = instance.status().orElseThrow().node();
+        Function<String, Optional<String>> zone = node ->
+                resources.get(CoreKinds.NODE, node).map(found -> found.spec().zone());
+        InstanceSpec.Placement placement = instance.spec().placement();
+        WorkerInstanceSpec unpinned =
+                instance.spec().with(new InstanceSpec.Placement("", placement.zone(), placement.apart(), "", ""));
+        WorkerInventory workers = WorkerInventory.without(resources, instance.id());
+        return workers.scheduler()
+                .choose(
+                        workers.needToMigrate(unpinned).failedOn(Set.of(own)),
+                        node -> zone.apply(node).equals(zone.apply(own)) ? 1 : 0)
+                .flatMap(chosen -> resources.get(CoreKinds.NODE, chosen.id()));
+    }
+
+    private static ReconcilePlan plan(
+            Resource<?, ?> instance, String change, TransactionBuilder builder, ReconcileContext context) {
+        InstanceMigration.expectUnchanged(context.view(), instance.id(), builder);
+        String text = "The protected instance '%s' %s.".formatted(instance.name(), change);
+        return ReconcilePlan.of(
+                context.event(
+                        builder,
+                        new EventSpec(
+                                EventSpec.Severity.NOTICE,
+                                "instance_protected",
+                                instance.key().toString(),
+                                text)),
+                change);
+    }
+}
