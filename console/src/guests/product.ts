@@ -68,6 +68,7 @@ export const dialogs = {
   "attach-volume": about("volumes", () => import("./volumes/AttachVolume")),
   "detach-volume": about("volumes", () => import("./volumes/DetachVolume")),
   "snapshot-volume": about("volumes", () => import("./volumes/SnapshotVolume")),
+  "snapshot-volumes": about("instances", () => import("./volumes/SnapshotVolume")),
   "replicate-volume": about("volumes", () => import("./volumes/ReplicateVolume")),
   "unblock-volume": about("volumes", () => import("./volumes/UnblockVolume")),
   "delete-volume": about("volumes", () => import("./volumes/DeleteVolume")),

@@ -13,6 +13,7 @@ import { Certificates } from "~/cluster/certificates/Certificates";
 import { Clouds } from "~/elastic/clouds/Clouds";
 import { ClusterSettings } from "~/cluster/settings/ClusterSettings";
 import { DeleteCluster } from "~/cluster/settings/DeleteCluster";
+import { ShutDownCluster } from "~/cluster/settings/ShutDownCluster";
 import { JoinStrings } from "~/cluster/joining/JoinStrings";
 import { Mail } from "~/cluster/notifications/Mail";
 import { Password } from "~/cluster/administrators/Password";
@@ -68,6 +69,7 @@ export default function SettingsPage() {
               <ClusterSettings />
               <Address />
               <Backups />
+              <ShutDownCluster />
               <DeleteCluster />
             </>
           }

@@ -33,6 +33,9 @@ export function ClassField({ vm }: { vm: boolean }) {
   return (
     <>
       <form.Select name="class" label="If its worker is lost" labels={CLASSES} />
+      {form.values.class === "singleton" || form.values.protect ? (
+        <form.Check name="protect" label="Protect its data with a replica on another worker" />
+      ) : null}
       {form.values.class === "singleton" && !vm ? (
         <form.Check
           name="disposableDisk"

@@ -4,6 +4,7 @@ import { ELASTIC_PAGE, linked } from "~/platform/api/paths";
 import type { Guest, Instance } from "~/platform/api/types/instance";
 import { FactCard, Missing } from "~/platform/kinds/KindPage";
 import { useItem, useItems } from "~/platform/live/hooks";
+import { InstanceSnapshots } from "~/guests/volumes/Snapshots";
 import { VolumeTable } from "~/guests/volumes/VolumeTable";
 import { Fact } from "~/platform/ui/Facts";
 import { Page } from "~/platform/ui/Page";
@@ -123,12 +124,18 @@ function Hardware(props: { guest: Guest; flavor: string }) {
 }
 
 function Volumes(props: { instance: Instance }) {
-  const volumes = useItems("volumes").items.filter((each) => each.instance === props.instance.id);
+  const { id, guest } = props.instance;
+  const volumes = useItems("volumes").items.filter(
+    (each) => each.instance === id || guest?.volumes.some((mount) => mount.id === each.id),
+  );
   return (
     <>
       <h2 className={styles["heading"]}>Volumes</h2>
       {volumes.length > 0 ? (
-        <VolumeTable volumes={volumes} />
+        <>
+          <VolumeTable volumes={volumes} />
+          <InstanceSnapshots instance={props.instance} volumes={volumes} />
+        </>
       ) : (
         <p>
           None is attached. <Link to={VOLUMES_PAGE}>Create or attach a volume</Link>.

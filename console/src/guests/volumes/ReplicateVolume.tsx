@@ -7,10 +7,10 @@ import { useWorkers } from "./VolumeFields";
 
 /** Starts, changes or ends the replication of a volume. */
 export default function ReplicateVolume({ item, onClose }: { item: Volume; onClose(): void }) {
-  const { nodeName, everyMinutes = 15, maxDataLossMinutes } = item.replication ?? {};
+  const { nodeName, everySeconds = 900, maxDataLossMinutes } = item.replication ?? {};
   const form = useEditForm("UpdateVolumeRequest", {
     replicateTo: nodeName,
-    replicateEveryMinutes: everyMinutes,
+    replicateEverySeconds: everySeconds,
     maxDataLossMinutes,
   });
   const edit = useEdit("volumes", item, apiPath("volumes/{volume}", item.id), onClose);
@@ -28,9 +28,9 @@ export default function ReplicateVolume({ item, onClose }: { item: Volume; onClo
       {form.values.replicateTo === "" ? null : (
         <>
           <form.Text
-            name="replicateEveryMinutes"
+            name="replicateEverySeconds"
             label="Interval"
-            suffix="minutes"
+            suffix="seconds"
             hint="A failover loses the writes since the last replication."
           />
           <form.Text

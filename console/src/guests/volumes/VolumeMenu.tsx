@@ -7,6 +7,7 @@ import {
   LockOpen,
   MoveDiagonal,
   RefreshCw,
+  ShieldCheck,
   Trash2,
   Unlink,
 } from "lucide-react";
@@ -47,6 +48,11 @@ export function VolumeMenu(props: { volume: Volume }) {
   const { volume } = props;
   const { show } = useDialog();
   const reason = useWriteReason("guests");
+  const verify = useOperation(sender("POST", apiPath("volumes/{volume}:verify", volume.id)));
+  useEffect(
+    () => verify.problem && warn("The replica was not verified", verify.problem.detail),
+    [verify.problem],
+  );
   const { run, problem } = useOperation(
     sender("POST", apiPath("volumes/{volume}:replicate", volume.id)),
   );
@@ -64,6 +70,15 @@ export function VolumeMenu(props: { volume: Volume }) {
           onSelect={() => void run(undefined)}
         >
           Replicate now
+        </MenuItem>
+      ) : null}
+      {volume.replication ? (
+        <MenuItem
+          icon={<ShieldCheck size={14} />}
+          reason={reason ?? unreadyReason(volume)}
+          onSelect={() => void verify.run(undefined)}
+        >
+          Verify the replica
         </MenuItem>
       ) : null}
       {ENTRIES.map((entry) => (

@@ -8,7 +8,7 @@ import { Page } from "~/platform/ui/Page";
 import { binary } from "~/platform/util/bytes";
 import { exact } from "~/platform/util/time";
 import { plural } from "~/platform/util/words";
-import { Snapshots } from "./Snapshots";
+import { VolumeSnapshots } from "./Snapshots";
 import { Attachment, ReplicaAge, VolumeStatus } from "./VolumeFacts";
 import { VolumeMenu } from "./VolumeMenu";
 
@@ -44,7 +44,14 @@ export default function VolumePage() {
           </Fact>
           {replication ? (
             <>
-              <Fact name="Interval">{plural(replication.everyMinutes, "minute")}</Fact>
+              <Fact name="Interval">
+                {replication.everySeconds % 60 === 0
+                  ? plural(replication.everyMinutes, "minute")
+                  : plural(replication.everySeconds, "second")}
+              </Fact>
+              <Fact name="Last verified">
+                {replication.verifiedAt ? exact(replication.verifiedAt) : "Not yet"}
+              </Fact>
               <Fact name="Limit on data loss">
                 {plural(replication.maxDataLossMinutes, "minute")}
               </Fact>
@@ -58,7 +65,7 @@ export default function VolumePage() {
           ) : null}
         </FactCard>
       </div>
-      <Snapshots volume={volume} />
+      <VolumeSnapshots volume={volume} />
     </Page>
   );
 }

@@ -57,9 +57,9 @@ test("replicas show their age, before and after a failover", async ({
   await expect(uploads).not.toContainText("overdue");
   await act(page, "scratch", "Replication…");
   await choose(page, "Replicate to", "ams-2");
-  await page.getByLabel("Interval").fill("5");
+  await page.getByLabel("Interval").fill("10");
   await page.getByRole("button", { name: "Save" }).click();
-  expect(network.bodies("PATCH")).toEqual([{ replicateTo: "ams-2", replicateEveryMinutes: 5 }]);
+  expect(network.bodies("PATCH")).toEqual([{ replicateTo: "ams-2", replicateEverySeconds: 10 }]);
   await expect(page.getByRole("row", { name: "scratch" })).toContainText("no complete copy yet");
 });
 
@@ -95,6 +95,15 @@ test("a snapshot is taken, rolled back to and deleted", async ({ page, enter }) 
   await page.getByRole("button", { name: "Delete snapshot" }).click();
   await page.getByRole("button", { name: "Done" }).click();
   await expect(page.getByText("There is none yet.")).toBeVisible();
+});
+
+test("an instance's page takes a snapshot of all its volumes", async ({ page, enter }) => {
+  await enter(LIST.replace("volumes", "instances/database"));
+  await page.getByRole("button", { name: "Take a snapshot" }).click();
+  await page.getByLabel("Name").fill("all");
+  await page.getByRole("button", { name: "Take snapshot" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  await expect(page.getByRole("row", { name: /^all/ })).toContainText("database-root");
 });
 
 test("a pool is created on the chosen workers and extended", async ({ page, enter }) => {

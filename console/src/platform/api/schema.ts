@@ -767,6 +767,7 @@ export interface CreateInstanceRequest {
   }[];
   class?: "keep" | "replica" | "singleton";
   disposableDisk?: boolean;
+  protect?: boolean;
   sshKey?: string;
   restartPolicy?: "always" | "onFailure" | "never";
   shutdownSeconds?: number;
@@ -902,6 +903,7 @@ export interface CreateVolumeRequest {
   node?: string;
   image?: string;
   replicateTo?: string;
+  replicateEverySeconds?: number | null;
   replicateEveryMinutes?: number | null;
   maxDataLossMinutes?: number | null;
   labels?: Record<string, string | null>;
@@ -1380,7 +1382,15 @@ export interface Guest {
   volumes: Mount[];
   migration: string;
   disposableDisk: boolean;
+  protect: boolean;
+  snapshots: GuestSnapshot[];
   protection: null | Protection;
+}
+
+export interface GuestSnapshot {
+  name: string;
+  at: string;
+  volumes: string[];
 }
 
 export interface Health {
@@ -2217,6 +2227,22 @@ export interface PoolList {
   incomplete?: boolean;
 }
 
+export interface PoolUsage {
+  pool: string;
+  nodeName: string;
+  usedBytes: number;
+  totalBytes: number;
+  allocatedBytes: number;
+  snapshots: number;
+}
+
+export interface PoolUsageList {
+  items: PoolUsage[];
+  continue?: string;
+  revision: number;
+  incomplete?: boolean;
+}
+
 export interface PrepareNodeRequest {
   programs?: ("vpn" | "instances" | "balancer" | "machines" | "backups")[] | null;
 }
@@ -2296,9 +2322,11 @@ export interface ReplaceRowRequest {
 
 export interface Replication {
   nodeName: string;
+  everySeconds: number;
   everyMinutes: number;
   maxDataLossMinutes: number;
   dataFrom: string | null;
+  verifiedAt: string | null;
 }
 
 export interface Repository {
@@ -2527,6 +2555,10 @@ export interface SetUpTotpRequest {
 export interface SetVirtualIpRequest {
   address: string;
   interface?: string | null;
+}
+
+export interface ShutdownRequest {
+  force?: boolean | null;
 }
 
 export interface SimulateScalingRequest {
@@ -3071,6 +3103,7 @@ export interface UpdateInstanceRequest {
   }[];
   class?: "keep" | "replica" | "singleton";
   disposableDisk?: boolean;
+  protect?: boolean;
   sshKey?: string;
   restartPolicy?: "always" | "onFailure" | "never";
   shutdownSeconds?: number;
@@ -3199,6 +3232,7 @@ export interface UpdateVolumeRequest {
   name?: string;
   bytes?: number;
   replicateTo?: string;
+  replicateEverySeconds?: number | null;
   replicateEveryMinutes?: number | null;
   maxDataLossMinutes?: number | null;
   labels?: Record<string, string | null>;
@@ -3729,6 +3763,13 @@ export interface Paths {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
       body: PrepareNodeRequest;
+      answer: Operation;
+    };
+  };
+  "nodes:shutdown": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ShutdownRequest;
       answer: Operation;
     };
   };
@@ -4714,6 +4755,22 @@ export interface Paths {
   "volumes/{volume}:replicate": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
   };
+  "volumes/{volume}:verify": {
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
+  };
+  "instances/{instance}/volume-snapshots": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: VolumeSnapshotRequest;
+      answer: Operation;
+    };
+  };
+  "instances/{instance}/volume-snapshots/{snapshot}:rollback": {
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
+  };
+  "instances/{instance}/volume-snapshots/{snapshot}": {
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
+  };
   "volumes/{volume}/snapshots": {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
@@ -4755,6 +4812,9 @@ export interface Paths {
       body: BulkRequest;
       answer: BulkResult;
     };
+  };
+  "pool-usage": {
+    GET: { query: { filter?: string; sort?: string }; answer: PoolUsageList };
   };
   "pools/{pool}:extend": {
     POST: {
@@ -5016,6 +5076,7 @@ export interface Requests {
   ConnectNodeRequest: ConnectNodeRequest;
   UpdateNodeRequest: UpdateNodeRequest;
   PrepareNodeRequest: PrepareNodeRequest;
+  ShutdownRequest: ShutdownRequest;
   AddMasterRequest: AddMasterRequest;
   CreateJoinStringRequest: CreateJoinStringRequest;
   DecideJoinRequest: DecideJoinRequest;
@@ -6484,6 +6545,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       enum: ["vpn","instances","balancer","machines","backups"],
       description: "The work to install programs for. Default: the worker's purposes.",
+    },
+  },
+  ShutdownRequest: {
+    "force": {
+      type: "boolean",
+      description: "Whether to leave out the nodes that are not ready or cannot power off. Default: to refuse.",
     },
   },
   AddMasterRequest: {
@@ -7977,6 +8044,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: false,
       description: "Whether a singleton container may fail over without the data that is outside its volumes. Otherwise it waits for its worker if it has such data.",
     },
+    "protect": {
+      type: "boolean",
+      default: false,
+      description: "Whether it should survive the loss of its worker. It becomes a singleton, each VOLUME of its image gets a volume, and all of its volumes are replicated to another worker every minute.",
+    },
     "sshKey": {
       type: "string",
       default: "",
@@ -8131,6 +8203,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "boolean",
       description: "Whether a singleton container may fail over without the data that is outside its volumes. Otherwise it waits for its worker if it has such data.",
     },
+    "protect": {
+      type: "boolean",
+      description: "Whether it should survive the loss of its worker. It becomes a singleton, each VOLUME of its image gets a volume, and all of its volumes are replicated to another worker every minute.",
+    },
     "sshKey": {
       type: "string",
       description: "A public key that can log in, as a line of authorized_keys; empty for none.",
@@ -8247,17 +8323,23 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: "",
       description: "The worker that keeps a replica; empty for no replication. By id; a request may give names.",
     },
+    "replicateEverySeconds": {
+      type: "integer",
+      minimum: 10,
+      maximum: 604800,
+      description: "The time between replications, from 10 seconds. Default: 15 minutes. In seconds.",
+    },
     "replicateEveryMinutes": {
       type: "integer",
       minimum: 1,
       maximum: 10080,
-      description: "The time between replications. Default: 15 minutes. In minutes.",
+      description: "The time between replications, as an alternative to replicateEverySeconds. In minutes.",
     },
     "maxDataLossMinutes": {
       type: "integer",
       minimum: 0,
       maximum: 525600,
-      description: "The longest span of writes that a failover may lose without a confirmation. Default: twice the interval. In minutes.",
+      description: "The longest span of writes that a failover may lose without a confirmation. Default: twice the interval, and at least 2 minutes. In minutes.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
@@ -8271,17 +8353,23 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       description: "The worker that keeps a replica; empty for no replication. By id; a request may give names.",
     },
+    "replicateEverySeconds": {
+      type: "integer",
+      minimum: 10,
+      maximum: 604800,
+      description: "The time between replications, from 10 seconds. Default: 15 minutes. In seconds.",
+    },
     "replicateEveryMinutes": {
       type: "integer",
       minimum: 1,
       maximum: 10080,
-      description: "The time between replications. Default: 15 minutes. In minutes.",
+      description: "The time between replications, as an alternative to replicateEverySeconds. In minutes.",
     },
     "maxDataLossMinutes": {
       type: "integer",
       minimum: 0,
       maximum: 525600,
-      description: "The longest span of writes that a failover may lose without a confirmation. Default: twice the interval. In minutes.",
+      description: "The longest span of writes that a failover may lose without a confirmation. Default: twice the interval, and at least 2 minutes. In minutes.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },

@@ -25,7 +25,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Routes", `${MAP}/routes`, "exit"),
   ...at("Users", `${MAP}/users`, "user"),
   ...at("Panels", `${MAP}/panels`, "panel"),
-  ...at("Instances", `${MAP}/instances`, "instance"),
+  ...at("Instances", `${MAP}/instances`, "instance", "snapshot"),
   ...at("Volumes", `${MAP}/volumes`, "volume"),
   ...at("Files", `${MAP}/files`, "config"),
   ...at("Firewall", `${MAP}/firewall`, "firewall"),

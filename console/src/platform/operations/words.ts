@@ -26,6 +26,9 @@ export function operationTitle(
   if (type === "node-prepare") {
     return `Install packages on ${subject}`;
   }
+  if (type === "cluster-shutdown") {
+    return "Shut the cluster down";
+  }
   if (type === MIGRATION) {
     return `Migrate ${subject}`;
   }
