@@ -56,6 +56,16 @@ public final class TwoTierImages {
         host.run(Duration.ofMinutes(3), "example='%s'\n".formatted(example) + BASE + DATABASE + client);
     }
 
+    /** Fills a directory with PostgreSQL, psql, pgbench and pg_amcheck. */
+    public static void postgresWithTools(LabHost host, String directory) {
+        host.run(Duration.ofMinutes(3), BASE.replace("/root/image", directory) + """
+                add /usr/bin/setpriv /usr/share/postgresql/15 /usr/share/zoneinfo/{UTC,GMT} \\
+                    /usr/lib/postgresql/15/bin/{postgres,initdb,psql,pgbench,pg_amcheck} \\
+                    /usr/lib/postgresql/15/lib/{plpgsql,dict_snowball,amcheck}.so
+                for each in sleep grep tail sync; do ln -s busybox usr/bin/$each; done
+                """);
+    }
+
     /** Writes /root/nginx.tar on a host that has nginx, with Debian's configuration. */
     public static void nginx(LabHost host) {
         host.run(Duration.ofMinutes(3), BASE + """

@@ -56,7 +56,10 @@ final class ChaosCluster {
     final Set<LabHost> disturbed = ConcurrentHashMap.newKeySet();
 
     private final Path folder;
-    private final boolean mayUpgrade;
+
+    /** Whether it stays at the feature level of the previous release. */
+    final boolean mayUpgrade;
+
     private @Nullable UpgradeLab releases;
 
     /** Boots the hosts. The folder is for temporary files. */

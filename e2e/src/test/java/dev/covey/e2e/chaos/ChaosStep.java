@@ -25,7 +25,7 @@ record ChaosStep(
     }
 
     static List<ChaosStep> all() {
-        return Stream.of(OperationSteps.ALL, MembershipSteps.ALL, FaultSteps.ALL, HostileSteps.ALL)
+        return Stream.of(OperationSteps.ALL, MembershipSteps.ALL, FaultSteps.ALL, HostileSteps.ALL, BlackoutSteps.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

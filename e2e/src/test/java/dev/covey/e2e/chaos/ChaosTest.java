@@ -30,14 +30,19 @@ final class ChaosTest {
     @Test
     void theClusterKeepsItsPromisesThroughOperationsAndFaults(@TempDir Path folder) {
         long seed = Long.getLong("covey.seed", 1);
-        Supplier<Optional<List<ScheduledStep>>> rounds = rounds(new ChaosSchedule(ChaosStep.all(), seed));
+        // A cluster either has the newest features or can go back to the previous release.
+        boolean mayUpgrade = Integer.getInteger("covey.minutes") != null
+                ? seed % 2 == 1
+                : System.getProperty("covey.steps", SHORT_RUN).contains("upgrade");
+        List<ChaosStep> steps = ChaosStep.all().stream()
+                .filter(step -> mayUpgrade || !step.name().equals("upgrade"))
+                .toList();
+        Supplier<Optional<List<ScheduledStep>>> rounds = rounds(new ChaosSchedule(steps, seed));
         TestMachines.needPodman();
         String _ = TestImages.path("tiny.qcow2");
         System.out.println("seed " + seed);
         List<String> findings = new ArrayList<>();
         TestMachines.play(machines -> {
-            boolean mayUpgrade = Integer.getInteger("covey.minutes") != null
-                    || System.getProperty("covey.steps", SHORT_RUN).contains("upgrade");
             ChaosCluster cluster = new ChaosCluster(machines, folder, mayUpgrade);
             ChaosRun run = new ChaosRun(cluster);
             findings.addAll(run.play(rounds));

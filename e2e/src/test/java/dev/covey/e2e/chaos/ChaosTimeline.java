@@ -26,7 +26,8 @@ final class ChaosTimeline {
 
     /** Returns whether the cluster may have had no quorum at some time in a period. */
     boolean mayLackQuorum(double from, double to) {
-        return during(from, to).anyMatch(each -> each.is(StepKind.RESTORE)) || twoAreOut(true, from, to);
+        return during(from, to).anyMatch(each -> each.is(StepKind.RESTORE, StepKind.BLACKOUT))
+                || twoAreOut(true, from, to);
     }
 
     /** Returns whether two masters, or else two workers, were out of service together, one of them by a fault. */

@@ -24,7 +24,7 @@ final class GuestChecker {
                 continue;
             }
             List<TimelineEntry> causes = causes(before, after, timeline);
-            boolean fault = causes.stream().anyMatch(cause -> cause.kind().isFault());
+            boolean fault = causes.stream().anyMatch(cause -> cause.kind().isFault() && !cause.is(StepKind.BLACKOUT));
             boolean moved = causes.stream()
                     .anyMatch(cause -> cause.is(StepKind.EVACUATION, StepKind.SHUTDOWN, StepKind.REMOVAL));
             if (!fault && !moved && !timeline.mayLackQuorum(before.syncedUpTo(), after.started())) {

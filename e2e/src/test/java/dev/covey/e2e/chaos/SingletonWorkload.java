@@ -2,6 +2,7 @@ package dev.covey.e2e.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.TwoTierImages;
 import dev.covey.e2e.lab.LabHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,39 +15,64 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A singleton container that syncs one line a second to a replicated volume. The test reads its progress through
- * {@code /proc}, so it also sees a copy that Covey does not know, or that is cut off.
+ * A singleton with PostgreSQL under pgbench, whose data and log are on two replicated volumes. It also commits one row
+ * a second, which the checker calls a line. The test reads its progress through {@code /proc}, so it also sees a copy
+ * that Covey does not know, or that is cut off.
  */
 final class SingletonWorkload implements ChaosWorkload {
     static final String INSTANCE = "db";
     static final String VOLUME = "ledger";
 
-    /** Twice the replication interval, which is the default limit. */
+    private static final List<String> VOLUMES = List.of(VOLUME, "wal");
+
+    /** The default limit for an interval of up to a minute. */
     private static final double LOSS_LIMIT_SECONDS = 120;
 
     private static final String IMAGE = """
-            mkdir -p /root/ledger/bin && cd /root/ledger && cp "$(command -v busybox)" bin/busybox
-            for each in sh sleep grep tail sync; do ln -sf busybox bin/$each; done
+            cd /root/ledger
+            cat >app/settings <<'END'
+            export PATH=/usr/lib/postgresql/15/bin:$PATH PGDATA=/data/pg PGHOST=/tmp PGUSER=postgres
+            as='setpriv --reuid postgres --regid postgres --clear-groups'
+            END
             cat >bin/ledger <<'END'
             #!/bin/sh
-            trap 'exit 0' TERM
+            . /app/settings
             read started _ </proc/uptime
-            : >>/data/lines
-            line='^[0-9]*[.][0-9][0-9]$'
-            found=$(grep -c "$line" /data/lines) newest=$(grep "$line" /data/lines | tail -n 1)
-            count=$found
-            while read now _ </proc/uptime && echo $now >>/data/lines && sync /data/lines /data; do
+            if [ ! -e $PGDATA ]; then
+                new=1; mkdir $PGDATA /wal/log && chown postgres $PGDATA /wal/log
+                $as initdb --auth trust --locale C --waldir /wal/log --wal-segsize 1
+            fi
+            rm -f $PGDATA/postmaster.pid /tmp/.s.PGSQL*
+            $as postgres -c unix_socket_directories=/tmp -c shared_buffers=16MB -c checkpoint_timeout=30s &
+            server=$!
+            trap 'kill -INT $server; wait $server; exit 0' TERM
+            until psql -c '' 2>/dev/null; do kill -0 $server || exit 1; sleep 0.3; done
+            [ -z "$new" ] || { pgbench -iq && psql -c 'CREATE EXTENSION amcheck; CREATE TABLE lines (at numeric)'; }
+            found=$(psql -AtF ' ' -c 'SELECT count(*), coalesce(max(at), 0) FROM lines') || exit 1
+            count=${found% *}
+            pgbench --no-vacuum --client 2 --rate 10 --time 86400 &
+            while read now _ </proc/uptime && psql -qc "INSERT INTO lines VALUES ($now)"; do
                 count=$((count + 1))
-                echo $started $found ${newest:-0} $count $now end >/dev/synced
+                echo $started $found $count $now end >/dev/synced
                 sleep 1
             done
             exit 1
             END
-            chmod +x bin/ledger && tar --sort=name --mtime=@0 -cf /root/ledger.tar .
+            cat >bin/check <<'END'
+            #!/bin/sh -e
+            . /app/settings
+            pg_amcheck --heapallindexed postgres
+            psql -Atc "SELECT 'balanced' FROM pgbench_history
+                HAVING sum(delta) = (SELECT sum(abalance) FROM pgbench_accounts)
+                AND sum(delta) = (SELECT sum(bbalance) FROM pgbench_branches)"
+            END
+            chmod +x bin/ledger bin/check && tar --sort=name --mtime=@0 -cf /root/ledger.tar .
             """;
 
     private final ChaosCluster cluster;
     private final Map<String, GuestRun> runs = new ConcurrentHashMap<>();
+
+    private int checkedRuns;
 
     SingletonWorkload(ChaosCluster cluster) {
         this.cluster = cluster;
@@ -59,11 +85,12 @@ final class SingletonWorkload implements ChaosWorkload {
                 .run("echo %s | %s"
                         .formatted(
                                 LeftoverCheck.SECRET, cluster.machines.command("secret create token --from-file -")));
-        cluster.await(
-                "the volume exists", () -> cluster.covey("volume create %s --size 300M --on w1".formatted(VOLUME)));
-        cluster.covey("instance create %s --class singleton --image ledger --memory 64M --volume %s:/data"
-                        .formatted(INSTANCE, VOLUME)
-                + " --secret /run/secrets/token=token -- /bin/ledger");
+        VOLUMES.forEach(volume -> cluster.await(
+                "the volume exists", () -> cluster.covey("volume create %s --size 300M --on w1".formatted(volume))));
+        cluster.coveySlowly(
+                "instance create %s --class singleton --image ledger --memory 192M --volume %s:/data --volume wal:/wal"
+                                .formatted(INSTANCE, VOLUME)
+                        + " --secret /run/secrets/token=token -- /bin/ledger");
         cluster.await("the singleton writes", () -> {
             tick();
             assertThat(runs()).isNotEmpty();
@@ -73,12 +100,15 @@ final class SingletonWorkload implements ChaosWorkload {
 
     static void importImage(ChaosCluster cluster) {
         LabHost master = cluster.master();
-        master.run(IMAGE);
-        cluster.machines.covey(master, "image import ledger /root/ledger.tar");
+        TwoTierImages.postgresWithTools(master, "/root/ledger");
+        master.run(ChaosCluster.BOUND, IMAGE);
+        master.run(ChaosCluster.BOUND, cluster.machines.command("image import ledger /root/ledger.tar"));
     }
 
     static void replicateTo(ChaosCluster cluster, LabHost worker) {
-        cluster.covey("volume update %s --replicate-to %s --every 1m".formatted(VOLUME, worker.name()));
+        String interval = cluster.mayUpgrade ? "1m" : "10s";
+        VOLUMES.forEach(volume -> cluster.covey(
+                "volume update %s --replicate-to %s --every %s".formatted(volume, worker.name(), interval)));
     }
 
     @Override
@@ -131,19 +161,36 @@ final class SingletonWorkload implements ChaosWorkload {
             assertThat(run.syncedUpTo()).isGreaterThan(since);
             assertThat(run.node()).isEqualTo(status.path("nodeName").asString());
         });
-        JsonNode volume = cluster.api("volumes/" + VOLUME);
-        assertThat(volume.at("/status/state").asString()).as("%s", volume).isEqualTo("Ready");
-        assertThat(volume.at("/replication/dataFrom").isString())
-                .as("a replica in %s", volume)
+        for (String name : VOLUMES) {
+            JsonNode volume = cluster.api("volumes/" + name);
+            assertThat(volume.at("/status/state").asString()).as("%s", volume).isEqualTo("Ready");
+            assertThat(volume.at("/status/why").asString()).as("%s", volume).isEmpty();
+        }
+        JsonNode protection = cluster.api("instances/" + INSTANCE).at("/guest/protection");
+        assertThat(protection.path("failsOver").asBoolean())
+                .as("%s", protection)
                 .isTrue();
     }
 
-    /** Deletes the disks that failovers have set aside, as an administrator would. */
+    private void checkData() {
+        checkedRuns = runs.size();
+        assertThat(cluster.coveySlowly("instance exec %s -- /bin/check".formatted(INSTANCE)))
+                .contains("balanced");
+        if (!cluster.mayUpgrade) {
+            VOLUMES.forEach(volume -> cluster.coveySlowly("volume verify " + volume));
+        }
+        cluster.log("the database has passed pg_amcheck");
+    }
+
+    /** Checks a database that has started again, and deletes the disks that failovers have left. */
     @Override
     public void afterRecovery(ChaosTimeline timeline) {
+        if (runs.size() > Math.max(1, checkedRuns)) {
+            checkData();
+        }
         cluster.list("volumes").stream()
                 .map(volume -> volume.path("name").asString())
-                .filter(name -> name.startsWith(VOLUME + "-"))
+                .filter(name -> name.contains("-before-") && VOLUMES.stream().anyMatch(name::startsWith))
                 .forEach(name -> cluster.covey("volume delete %s --yes".formatted(name)));
     }
 
@@ -151,9 +198,11 @@ final class SingletonWorkload implements ChaosWorkload {
     public void finish(ChaosTimeline timeline) {
         runs().forEach(run -> cluster.log("the singleton ran on %s from %.1f to %.1f, from line %d to line %d"
                 .formatted(run.node(), run.started(), run.syncedUpTo(), run.foundLines(), run.syncedLines())));
+        checkData();
         afterRecovery(timeline);
         cluster.covey("instance delete %s --yes".formatted(INSTANCE));
-        cluster.await("the volume is deleted", () -> cluster.covey("volume delete %s --yes".formatted(VOLUME)));
+        VOLUMES.forEach(volume -> cluster.await(
+                "the volume is deleted", () -> cluster.covey("volume delete %s --yes".formatted(volume))));
         cluster.covey("secret delete token --yes");
     }
 

@@ -14,7 +14,8 @@ final class StatusChecker {
     static List<ChaosFinding> check(List<ClusterEvent> events, List<LostNode> lost, ChaosTimeline timeline) {
         Stream<ChaosFinding> states = lost.stream()
                 .filter(each -> around(each.time, timeline)
-                        .noneMatch(entry -> entry.isFaultOn(each.node) || entry.is(StepKind.RESTORE)))
+                        .noneMatch(
+                                entry -> entry.isFaultOn(each.node) || entry.is(StepKind.RESTORE, StepKind.BLACKOUT)))
                 .map(each -> new ChaosFinding(each.time, "status", "%s is shown as lost.".formatted(each.node)));
         return Stream.concat(
                         ChaosFinding.condense(states, timeline).stream(),
@@ -32,7 +33,7 @@ final class StatusChecker {
         Stream<TimelineEntry> steps = around(event.time(), timeline);
         return switch (event.reason()) {
             case "node_lost" ->
-                steps.anyMatch(entry -> entry.is(StepKind.RESTORE)
+                steps.anyMatch(entry -> entry.is(StepKind.RESTORE, StepKind.BLACKOUT)
                         || (entry.kind().isFault() && event.text().contains("'" + entry.node() + "'")));
             case "volume_failover" -> steps.anyMatch(entry -> entry.kind().isFault() && !entry.master());
             // No guest of this test exits cleanly by itself.

@@ -29,13 +29,15 @@ enum StepKind {
     RULES_FLUSHED,
     /** A container, a user or a program on the target misbehaves. No other workload may notice. */
     HOSTILE,
+    /** All machines are off at once. Further entries say how each went down. */
+    BLACKOUT,
     /** All masters are lost, and the cluster is restored from a backup. */
     RESTORE;
 
     boolean isFault() {
         return switch (this) {
             case CHANGE, MAINTENANCE, EVACUATION, SHUTDOWN, SWAP, REMOVAL, RULES_FLUSHED, HOSTILE -> false;
-            case AGENT_FAULT, POWER_CUT, PARTITION, FULL_DISK, RESTORE -> true;
+            case AGENT_FAULT, POWER_CUT, PARTITION, FULL_DISK, BLACKOUT, RESTORE -> true;
         };
     }
 
@@ -43,7 +45,7 @@ enum StepKind {
     boolean mayOverlap(StepKind other) {
         Set<StepKind> both = EnumSet.of(this, other);
         // Another step would excuse the failures that a hostile one must not cause.
-        if (both.contains(RESTORE) || both.contains(HOSTILE)) {
+        if (both.contains(RESTORE) || both.contains(BLACKOUT) || both.contains(HOSTILE)) {
             return false;
         }
         // The lab makes a partition with rules, which a flush would end.

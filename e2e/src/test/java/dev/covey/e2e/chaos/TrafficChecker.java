@@ -52,6 +52,7 @@ final class TrafficChecker {
         boolean awaitsRepair = timeline.during(failure.earliestCause(), failure.end)
                 .anyMatch(entry -> entry.is(StepKind.RULES_FLUSHED) && failure.start < entry.start() + REPAIR_SECONDS);
         return awaitsRepair
+                || timeline.during(failure.earliestCause(), failure.end).anyMatch(entry -> entry.is(StepKind.BLACKOUT))
                 || (workerIsOff && timeline.twoAreOut(false, failure.earliestCause(), failure.end))
                 || timeline.during(failure.earliestCause(), failure.end)
                         .filter(entry -> entry.is(StepKind.POWER_CUT) && !entry.master())

@@ -75,11 +75,11 @@ final class WriteHistory {
         }
     }
 
-    /** Only a fault on a master excuses an outage. */
+    /** Only a fault on a master, or on all of them, excuses an outage. */
     synchronized List<ChaosFinding> findings(ChaosTimeline timeline) {
         Stream<ChaosFinding> unexcused = outages.stream()
                 .filter(outage -> timeline.during(outage.start, outage.end)
-                        .noneMatch(entry -> entry.is(StepKind.RESTORE)
+                        .noneMatch(entry -> entry.is(StepKind.RESTORE, StepKind.BLACKOUT)
                                 || (entry.master() && entry.kind().isFault())))
                 .map(outage -> new ChaosFinding(outage.end, source, "No master accepted a write:" + outage.errors));
         return Stream.of(violations.stream(), unexcused)

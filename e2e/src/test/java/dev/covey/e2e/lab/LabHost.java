@@ -247,6 +247,15 @@ public final class LabHost {
         }
     }
 
+    /** Waits until a host with systemd has shut down by itself, and then cuts its power. */
+    public void awaitPowerOff() {
+        try {
+            run(Duration.ofMinutes(2), "until systemctl is-active -q poweroff.target; do sleep 0.2; done; sync -f /");
+        } finally {
+            powerOff();
+        }
+    }
+
     /** Power off and on again. */
     public void reboot() {
         powerOff();
