@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A real PostgreSQL goes through a power cut, and through two shutdowns of the whole cluster. */
+/** A real PostgreSQL goes through a power cut, and through three shutdowns of the whole cluster. */
 @Tag("acceptance")
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -182,5 +182,58 @@ final class GuestDatabaseTest {
         assertThat(one.run("cat /var/log/units.log"))
                 .as("before its lease ran out")
                 .contains("shutting down instance db");
+    }
+
+    @Test
+    @Order(4)
+    void aSnapshotRollsDataAndLogBackTogether() {
+        lab.covey("snapshot create db before");
+        insert("db", 50);
+        sql("db", "CHECKPOINT");
+        lab.covey("instance stop db");
+        lab.covey("snapshot rollback db before --yes");
+        lab.covey("instance start db");
+        assertThat(rows("db")).isEqualTo(500);
+        lab.covey("instance delete db --yes");
+        lab.api("volumes")
+                .path("items")
+                .forEach(volume ->
+                        lab.covey("volume delete --yes " + volume.path("id").asString()));
+    }
+
+    @Test
+    @Order(5)
+    void oneOptionProtectsAnExistingDatabaseAndOneCommandShutsTheClusterDown() {
+        lab.covey("volume create log --size 300M --on one");
+        lab.covey("instance create shop --image pg --memory 128M --class singleton --volume log:/wal");
+        sql("shop", "CREATE TABLE t AS SELECT generate_series(1, 300)");
+        lab.covey("instance update shop --protect");
+        until(
+                "it has a volume for its VOLUME",
+                BOUND,
+                () -> lab.covey("instance show shop").contains("shop-data at /db/data"));
+        lab.covey("instance restart shop");
+        awaitProtection("shop", "It starts on its replicas' worker");
+        assertThat(lab.covey("pool list")).containsPattern("\\(default\\) +two +[0-9]");
+        insert("shop", 100);
+        lab.exec("shop", "echo outside >/note");
+
+        assertThat(lab.master.run(BOUND, lab.machines.command("cluster shutdown --yes")))
+                .contains("Powering off 3 machines");
+        List.of(one, two, lab.master).forEach(LabHost::awaitPowerOff);
+        bootMaster();
+        lab.powerOn(two);
+
+        until(
+                "it has failed over, because that loses nothing",
+                BOUND,
+                () -> lab.workerOf("shop").equals("two"));
+        assertThat(rows("shop")).isEqualTo(400);
+        lab.powerOn(one);
+        until(
+                "its other files are kept",
+                BOUND,
+                () -> one.tried(BOUND, "tar -xOf /var/lib/covey/guests/volumes/records/*/container-files.tar note")
+                        .contains("outside"));
     }
 }

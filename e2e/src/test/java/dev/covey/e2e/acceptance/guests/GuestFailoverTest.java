@@ -62,6 +62,7 @@ final class GuestFailoverTest {
         lab.covey("volume replicate extra --no-wait");
         lab.covey("volume replicate db-root");
         lab.covey("volume replicate extra");
+        lab.covey("volume verify db-root");
         lab.covey("volume detach extra");
         lab.covey("volume delete extra --yes");
         lab.exec("db", "echo newest >/data/file; sync");
@@ -115,7 +116,18 @@ final class GuestFailoverTest {
     void theGuestMigratesBack() {
         GuestLab lab = CLUSTER.get();
         String boot = lab.exec("db", "echo back >/data/file; cat /proc/sys/kernel/random/boot_id");
+        lab.covey("snapshot create db moved");
+        lab.exec("db", "(for n in $(seq 200); do echo $n >>/data/count; sync; usleep 50000; done) >/dev/null 2>&1 &");
+        List<String> copies = GuestLab.disks(lab.master);
         lab.covey("instance migrate db one");
+        lab.covey("volume verify db-root");
+        assertThat(GuestLab.disks(lab.master))
+                .as("the old copy is the replica")
+                .singleElement()
+                .isIn(copies);
+        assertThat(GuestLab.disks(workers.getFirst()))
+                .filteredOn(name -> name.contains("@"))
+                .hasSize(1);
         VpnTestCluster.until(
                 "replication has reversed again",
                 () -> lab.covey("volume list").matches("(?s).*master, [0-9]+ s old.*"));

@@ -62,6 +62,14 @@ final class GuestRepositoriesTest {
                         .valueStream()
                         .map(item -> item.path("instanceName").asString()))
                 .containsExactly("box", "vm");
+        lab.exec("box", "echo older >/data/note");
+        lab.covey("backup instance delete %s --yes"
+                .formatted(lab.api("backup-repositories/far/backups")
+                        .at("/items/0/id")
+                        .asString()));
+        lab.covey("backup instance save box"); // its worker refers to the deleted backup at first
+        lab.exec("box", "echo newer >/data/note");
+        lab.covey("backup instance save box");
         lab.covey("backup instance restore box box2 --on master --stopped");
         lab.covey("instance start box2");
         assertThat(lab.awaitExec("box2", GuestBackupTest.BOX_CONTENT)).isEqualTo("own\nnewer\nsesame");

@@ -64,6 +64,13 @@ final class GuestVolumesTest {
                 () -> lab.api("nodes/master").toString().contains("/srv/small is over 90% full"));
     }
 
+    @Test
+    @Order(7)
+    void theServiceStopsBeforeItsPoolsAreUnmounted() {
+        assertThat(CLUSTER.get().master.run("systemctl show --property After covey"))
+                .contains("srv-small.mount");
+    }
+
     private static void fillAPool(GuestLab lab) {
         lab.master.run("mkdir /srv/small && mount -t tmpfs -o size=10M small /srv/small");
         lab.covey("pool create small --driver directory --source /srv/small --on master");
@@ -116,15 +123,25 @@ final class GuestVolumesTest {
         GuestLab lab = CLUSTER.get();
         String write = "podman exec covey-%s sh -c 'echo >>/data/writes'"
                 .formatted(lab.api("instances/app").path("id").asString());
-        lab.exec("app", "busybox yes | busybox head -c 250m >/data/big"); // makes the freeze last
+        // A freeze takes only milliseconds, so the agent's own thaw is made to hang.
+        lab.master.run("""
+                cat >/usr/local/sbin/fsfreeze <<'END'
+                #!/bin/sh
+                if [ $1 = --unfreeze ] && rm /run/hang; then exec sleep 100; fi
+                exec /usr/sbin/fsfreeze "$@"
+                END
+                chmod +x /usr/local/sbin/fsfreeze; : >/run/hang
+                """);
+        String hanging = "until pgrep -xf 'sleep 100'; do sleep 0.1; done; ";
 
-        lab.duringFreeze("data", "kill -STOP $pid");
-        lab.master.run(write + "; kill -CONT $(cat /var/lib/covey/run/ready)");
+        lab.duringFreeze("data", hanging + "kill -STOP $pid");
+        lab.master.run(write + "; pkill -xf 'sleep 100'; kill -CONT $(cat /var/lib/covey/run/ready)");
         lab.assertNoSnapshot("data");
 
-        lab.duringFreeze("data", "systemctl kill -s KILL covey; systemctl stop covey");
+        lab.master.run(": >/run/hang");
+        lab.duringFreeze("data", hanging + "systemctl kill -s KILL covey; systemctl stop covey");
         lab.master.run(write + "; systemctl start covey");
-        lab.awaitExec("app", "busybox rm -f /data/big");
+        lab.awaitExec("app", "echo >>/data/writes");
     }
 
     @Test
@@ -181,6 +198,25 @@ final class GuestVolumesTest {
         assertThat(lab.exec("shop", "echo $NEW-$FROM_IMAGE; cat /own /var/db/table /data/file"))
                 .isEqualTo("2-yes\nown\nrows\nlast");
         assertThat(lab.api("volumes/data").at("/status/nodeName").asString()).isEqualTo("two");
+    }
+
+    @Test
+    @Order(7)
+    void aProtectedContainerStartsWithTheFilesOfItsImagesVolume() {
+        GuestLab lab = CLUSTER.get();
+        lab.master.run("cd /root/image && echo seed >www/file && tar -c . | podman import -q -c 'VOLUME /www' - seeded"
+                + " && podman save -q -o /root/seeded.tar seeded && podman rmi seeded");
+        lab.covey("image import seeded /root/seeded.tar");
+        lab.covey("instance create safe --image seeded --memory 64M --protect" + SERVICE);
+
+        assertThat(lab.exec("safe", "cat /www/file")).isEqualTo("seed");
+        VpnTestCluster.until(
+                "it is protected",
+                () -> lab.api("instances/safe")
+                        .at("/guest/protection/failsOver")
+                        .asBoolean());
+        lab.covey("instance delete safe --yes");
+        lab.covey("volume delete safe-www --yes");
     }
 
     @Test
