@@ -256,7 +256,7 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public Optional<String> whyNotReadyBeside(InstanceItem instance, List<InstanceItem> neighbours)
             throws InstanceException {
-        if (!instance.getRunning() || instance.getVolumesCount() == 0) {
+        if (instance.getVolumesCount() == 0 || !(instance.getRunning() || mustFillFromOldDisk(instance))) {
             return Optional.empty();
         }
         return new VolumeReadiness(storage.volumes(), applied, declared)
@@ -404,9 +404,13 @@ public final class DockerEngine implements InstanceEngine {
                 SecretFile.delete(file);
             }
         }
+        boolean fills = mustFillFromOldDisk(instance);
         access.call("to replace the container", docker -> {
             if (!keepsDisk) {
                 declared.keep(docker, id);
+            }
+            if (fills) {
+                fillVolumes(instance);
             }
             removeContainer(docker, id, keepsDisk);
             if (previous.isPresent() && !previous.equals(docker.imageId(roots.image(id)))) {
@@ -420,6 +424,20 @@ public final class DockerEngine implements InstanceEngine {
             networks.prune(docker);
             return null;
         });
+    }
+
+    /** A new image discards the disk that still has the files for the volumes attached since the last start. */
+    private boolean mustFillFromOldDisk(InstanceItem instance) throws InstanceException {
+        return instance.getVersion() == 0
+                && applied.find(instance.getId())
+                        .filter(old -> !hasSameDisk(old, instance))
+                        .isPresent();
+    }
+
+    private void fillVolumes(InstanceItem instance) throws IOException {
+        String id = instance.getId();
+        new VolumeFiller(roots, storage.mounts(), declared, programs)
+                .fill(instance, scratch(id, ScratchFile.OLD_VOLUME), scratch(id, ScratchFile.NEW_VOLUME));
     }
 
     /** Returns the path of a temporary archive, which is deleted with the instance at the latest. */
@@ -469,11 +487,7 @@ public final class DockerEngine implements InstanceEngine {
             try {
                 var _ = loadProfile(docker);
                 disks.prepareStart(instance);
-                new VolumeFiller(roots, storage.mounts(), declared, programs)
-                        .fill(
-                                instance,
-                                scratch(instance.getId(), ScratchFile.OLD_VOLUME),
-                                scratch(instance.getId(), ScratchFile.NEW_VOLUME));
+                fillVolumes(instance);
                 if (UserNamespaces.has(docker, instance.getId())) {
                     storage.mounts()
                             .whileMapped(instance.getVolumesList(), () -> users.start(docker, instance.getId()));

@@ -24,7 +24,7 @@ record VolumeFiller(ContainerRoots roots, VolumeMounts mounts, DeclaredVolumes d
     /** The agent's service may not set these (RestrictSUIDSGID). */
     private static final int SET_ID_BITS = 06000;
 
-    /** Fills the new volumes of a container that is about to start, with the help of two temporary files. */
+    /** Fills the new volumes of a stopped container, with the help of two temporary files. */
     void fill(InstanceItem instance, Path complete, Path part) throws IOException {
         for (VolumeItem volume : instance.getVolumesList()) {
             if (mounts.isNew(volume)) {

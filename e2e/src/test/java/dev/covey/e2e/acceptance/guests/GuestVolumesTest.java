@@ -202,7 +202,7 @@ final class GuestVolumesTest {
 
     @Test
     @Order(7)
-    void aProtectedContainerStartsWithTheFilesOfItsImagesVolume() {
+    void newVolumesGetTheFilesThatTheyCover() {
         GuestLab lab = CLUSTER.get();
         lab.master.run("cd /root/image && echo seed >www/file && tar -c . | podman import -q -c 'VOLUME /www' - seeded"
                 + " && podman save -q -o /root/seeded.tar seeded && podman rmi seeded");
@@ -215,7 +215,18 @@ final class GuestVolumesTest {
                 () -> lab.api("instances/safe")
                         .at("/guest/protection/failsOver")
                         .asBoolean());
+
+        lab.exec("safe", "busybox mkdir /notes; echo kept >/notes/file");
+        lab.covey("instance stop safe");
+        lab.covey("volume create notes --size 300M");
+        lab.covey("volume attach notes safe --path /notes");
+        lab.covey("instance update safe --image web --yes");
+        lab.covey("instance start safe");
+        assertThat(lab.exec("safe", "cat /notes/file"))
+                .as("in a volume that was attached before the new image")
+                .isEqualTo("kept");
         lab.covey("instance delete safe --yes");
+        lab.covey("volume delete notes --yes");
         lab.covey("volume delete safe-www --yes");
     }
 
