@@ -71,12 +71,11 @@ record VolumeBench(BenchReport report) {
 
     private void pgbench(GuestLab lab, String name) {
         String script =
-                "cd /tmp; pgbench --no-vacuum --client 2 --time 45 --log --log-prefix %1$s --aggregate-interval 1 >/dev/null; cat %1$s.*";
+                "cd /tmp; pgbench --no-vacuum --client 2 --time 45 --log --log-prefix %1$s --aggregate-interval 1 >/dev/null; cat %1$s.*"
+                        .formatted(name);
         // Each line has a second's transactions in its second field, and their longest latency in its sixth.
-        List<String[]> lines = lab.exec("pg", script.formatted(name))
-                .lines()
-                .map(line -> line.split(" ", -1))
-                .toList();
+        List<String[]> lines =
+                lab.exec("pg", script).lines().map(line -> line.split(" ", -1)).toList();
         report.publish(BenchResult.free(
                 "volumes/pgbench/" + name,
                 lines.stream()

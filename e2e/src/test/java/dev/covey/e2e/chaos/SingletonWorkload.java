@@ -176,9 +176,7 @@ final class SingletonWorkload implements ChaosWorkload {
         checkedRuns = runs.size();
         assertThat(cluster.coveySlowly("instance exec %s -- /bin/check".formatted(INSTANCE)))
                 .contains("balanced");
-        if (!cluster.mayUpgrade) {
-            VOLUMES.forEach(volume -> cluster.coveySlowly("volume verify " + volume));
-        }
+
         cluster.log("the database has passed pg_amcheck");
     }
 
@@ -199,6 +197,9 @@ final class SingletonWorkload implements ChaosWorkload {
         runs().forEach(run -> cluster.log("the singleton ran on %s from %.1f to %.1f, from line %d to line %d"
                 .formatted(run.node(), run.started(), run.syncedUpTo(), run.foundLines(), run.syncedLines())));
         checkData();
+        if (!cluster.mayUpgrade) {
+            VOLUMES.forEach(volume -> cluster.coveySlowly("volume verify " + volume));
+        }
         afterRecovery(timeline);
         cluster.covey("instance delete %s --yes".formatted(INSTANCE));
         VOLUMES.forEach(volume -> cluster.await(

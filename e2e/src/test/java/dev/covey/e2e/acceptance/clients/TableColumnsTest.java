@@ -74,6 +74,7 @@ final class TableColumnsTest {
             user traffic anna
             user devices anna
             volume snapshots pages
+            snapshot list blog
             doctor --quick
             flavor list
             image list
@@ -86,6 +87,7 @@ final class TableColumnsTest {
             panel list
             plan list
             pool list
+            pool usage
             route list
             secret list
             splitlist list | COUNTRIES, DOWNLOADED, ERROR
