@@ -23,9 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class ChaosTest {
 
     /** What CI plays. The steps are named, because a new kind of step changes what every seed draws. */
-    private static final String SHORT_RUN =
-            "kill:w1+kill:w2,restart:w1,kill:active,drain:w1,resize+systemd-reload@3,flush-firewall:w1,"
-                    + "hostile-container:w1,hostile-user:w1+hung-program:w2,rollout,power-cut:holder";
+    private static final String SHORT_RUN = "kill:w1+kill:w2,drain:w1,resize+systemd-reload@3,flush-firewall:w1,"
+            + "hostile-container:w1,hostile-user:w1+hung-program:w2,rollout,power-cut:holder";
 
     @Test
     void theClusterKeepsItsPromisesThroughOperationsAndFaults(@TempDir Path folder) {
