@@ -77,9 +77,7 @@ final class SystemdService implements SystemService {
             // A private /tmp would hide the program or its data from the service.
             template = template.replace("PrivateTmp=yes", "PrivateTmp=no");
         }
-        return template.replace("@COVEY@", word(home.resolve("bin/covey")))
-                .replace("@DATA_DIR@", word(dataDirectory))
-                .replace("@GUESTS_DIR@", word(dataDirectory.resolve("guests")));
+        return template.replace("@COVEY@", word(home.resolve("bin/covey"))).replace("@DATA_DIR@", word(dataDirectory));
     }
 
     /** Quotes a path as one word of a unit file (systemd.syntax(7), systemd.unit(5)). */
