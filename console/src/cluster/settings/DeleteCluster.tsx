@@ -4,44 +4,29 @@ import { call, planRemoval } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
 import { asProblem } from "~/platform/api/problem";
 import { useDialog } from "~/platform/navigation/useDialog";
-import { useWriteReason } from "~/platform/session/useWriteReason";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { PlanView } from "~/platform/forms/PlanView";
 import { useAction } from "~/platform/forms/useAction";
 import { useItems } from "~/platform/live/hooks";
 import { Button } from "~/platform/ui/Button";
-import { Card, CardHead } from "~/platform/ui/Card";
 import { Notice } from "~/platform/ui/Notice";
 import { Skeleton } from "~/platform/ui/Skeleton";
 import { Switch } from "~/platform/ui/Switch";
 import { BackupSchedule } from "~/cluster/backups/BackupSchedule";
-import styles from "~/platform/ui/settings.module.css";
+import { DangerCard } from "./DangerCard";
 
 const NO_BACKUP = "The final backup needs a destination and a passphrase.";
 
 /** The button that deletes the cluster these pages belong to. */
 export function DeleteCluster() {
   const self = useItems("clusters").items.find((c) => c.self);
-  const [open, setOpen] = useState(false);
-  const reason = useWriteReason("topology");
   return (
-    <Card>
-      <CardHead
-        title="Delete this cluster"
-        text="Writes a final backup and stops Covey on every node. The machines keep running."
-      />
-      <div className={styles["form"]}>
-        <Button
-          look="danger"
-          reason={reason}
-          className={styles["submit"]}
-          onClick={() => setOpen(true)}
-        >
-          Delete cluster…
-        </Button>
-      </div>
-      {open && self ? <PlanDialog name={self.name} onClose={() => setOpen(false)} /> : null}
-    </Card>
+    <DangerCard
+      title="Delete this cluster"
+      text="Writes a final backup and stops Covey on every node. The machines keep running."
+      button="Delete cluster…"
+      renderDialog={(onClose) => (self ? <PlanDialog name={self.name} onClose={onClose} /> : null)}
+    />
   );
 }
 
