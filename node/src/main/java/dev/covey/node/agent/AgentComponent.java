@@ -49,6 +49,7 @@ import dev.covey.wire.v1.SubscriptionsItem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -314,12 +315,16 @@ public final class AgentComponent implements AutoCloseable {
         }
     }
 
-    /** After a shutdown of the cluster, that of the machine has nothing left to do. */
-    private synchronized void stopWorkloads(BiFunction<PlannedDeparture, Runnable, PlannedDeparture> kind) {
+    /** Returns a sentence for each failure. After a shutdown of the cluster, that of the machine has nothing to do. */
+    private synchronized List<String> stopWorkloads(BiFunction<PlannedDeparture, Runnable, PlannedDeparture> kind) {
+        List<String> failures = new ArrayList<>();
         if (!report.isMachineStopping()) {
             products.started().forEach(AgentProduct::beginShutdown);
-            follow(kind.apply(newDeparture(), () -> products.started().forEach(AgentProduct::shutDown)));
+            follow(kind.apply(
+                    newDeparture(), () -> products.started().forEach(product -> failures.addAll(product.shutDown()))));
         }
+
+        return failures;
     }
 
     private PlannedDeparture newDeparture() {

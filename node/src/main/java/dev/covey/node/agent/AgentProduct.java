@@ -6,6 +6,7 @@ import dev.covey.agent.platform.session.ProbeRunner;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.NodeRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,8 +49,10 @@ interface AgentProduct extends AutoCloseable {
      */
     default void beginShutdown() {}
 
-    /** Shuts its workloads down because the machine does. Blocks. */
-    default void shutDown() {}
+    /** Shuts its workloads down because the machine does. Blocks, and returns a sentence for each failure. */
+    default List<String> shutDown() {
+        return List.of();
+    }
 
     /** Makes {@link #close} stop its daemon instead of leaving it running. */
     default void stopDaemonOnClose() {}

@@ -315,7 +315,7 @@ public final class GuestComponent implements AgentProduct {
 
     /** Shuts the instances down, sends their last writes to the replicas, and waits for those of others. Blocks. */
     @Override
-    public void shutDown() {
+    public List<String> shutDown() {
         new HostShutdown(
                         desired,
                         one -> one.hasMachine() ? engines.qemu() : engines.docker(),
@@ -330,8 +330,9 @@ public final class GuestComponent implements AgentProduct {
         while (mastersSeeRunningInstances() && context.clock().since(start).compareTo(LAST_REPORT) < 0) {
             TaskRunner.pause(Duration.ofMillis(20));
         }
-        replicator.sendAll(LAST_REPLICATION);
+        List<String> failures = replicator.sendAll(LAST_REPLICATION);
         notices.finish();
+        return failures;
     }
 
     private boolean mastersSeeRunningInstances() {

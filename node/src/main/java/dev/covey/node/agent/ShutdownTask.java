@@ -8,15 +8,18 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Carries out {@code covey cluster shutdown} on this node.
  *
- * @param stopWorkloads blocks until the instances have stopped and their volumes are replicated
+ * @param stopWorkloads blocks until the instances have stopped and their volumes are replicated, and returns a sentence
+ *     for each failure
  */
-record ShutdownTask(HostPrograms programs, TaskRunner tasks, Runnable stopWorkloads) implements NodeTask {
+record ShutdownTask(HostPrograms programs, TaskRunner tasks, Supplier<List<String>> stopWorkloads) implements NodeTask {
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownTask.class);
 
     /** Lets the masters record the operation's end, and its client read it. */
@@ -36,7 +39,10 @@ record ShutdownTask(HostPrograms programs, TaskRunner tasks, Runnable stopWorklo
             case STOP_WORKLOADS -> {
                 reply.begun();
                 tasks.after(LONGEST_WAIT, this::powerOff);
-                stopWorkloads.run();
+                List<String> failures = stopWorkloads.get();
+                if (!failures.isEmpty()) {
+                    throw new IOException(String.join(" ", failures));
+                }
             }
             case POWER_OFF -> tasks.after(POWER_OFF_DELAY, this::powerOff);
             case UNRECOGNIZED -> throw new IOException("The worker runs an older version of Covey.");

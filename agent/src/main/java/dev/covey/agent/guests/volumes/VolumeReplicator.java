@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -184,25 +185,36 @@ public final class VolumeReplicator {
     /**
      * Updates all replicas side by side, and blocks for at most {@code timeout}. A worker does this after it has shut
      * its instances down, so that a failover loses nothing if the worker never returns.
+     *
+     * @return a sentence for each group whose replicas may lack writes
      */
-    public void sendAll(Duration timeout) {
+    public List<String> sendAll(Duration timeout) {
         long start = clock.nanos();
-        Set<ReplicationGroup> left = ConcurrentHashMap.newKeySet();
-        for (ReplicationGroup group : readyGroups()) {
-            left.add(group);
+        List<ReplicationGroup> groups = readyGroups();
+        CountDownLatch running = new CountDownLatch(groups.size());
+        Map<ReplicationGroup, String> behind = new ConcurrentHashMap<>();
+        for (ReplicationGroup group : groups) {
+            behind.put(group, "It took more than %d s.".formatted(timeout.toSeconds()));
             tasks.executeHeavy(() -> {
                 try (Claim claim = claim(group)) {
                     claim.send();
-                } catch (IOException e) {
+                    behind.remove(group);
+                } catch (IOException | ProblemException e) {
                     LOG.warn("cannot replicate the volumes {}: {}", group.names(), e.toString());
+                    behind.put(group, TaskException.reason(e));
                 } finally {
-                    left.remove(group);
+                    running.countDown();
                 }
             });
         }
-        while (!left.isEmpty() && clock.since(start).compareTo(timeout) < 0) {
+        while (running.getCount() > 0 && clock.since(start).compareTo(timeout) < 0) {
             TaskRunner.pause(POLL_INTERVAL);
         }
+        return behind.entrySet().stream()
+                .map(each -> "The last writes to the volumes %s are only on this worker. %s"
+                        .formatted(each.getKey().names(), each.getValue()))
+                .sorted()
+                .toList();
     }
 
     /** Returns why the last replication of a volume's group failed, or what the scrub has found; else empty. */

@@ -189,6 +189,23 @@ final class ReplicationTest extends ReplicationFixture {
         off.join();
     }
 
+    @Test
+    void aLastReplicationThatFailsOrHangsIsReported() throws IOException {
+        assertThat(replicator.sendAll(Duration.ofMinutes(1))).isEmpty();
+
+        sender = "stranger";
+        assertThat(replicator.sendAll(Duration.ofMinutes(1)))
+                .singleElement()
+                .asString()
+                .contains("only on this worker", "expects no replica");
+        try (VolumeReplicator.Claim _ = replicator.claim(volumes().getFirst())) {
+            assertThat(replicator.sendAll(Duration.ZERO))
+                    .singleElement()
+                    .asString()
+                    .contains("took more than");
+        }
+    }
+
     private static void write(Path disk, long offset) throws IOException {
         try (DiskWriter writer = new DiskWriter(disk)) {
             writer.write(offset, new byte[] {42}, 1);

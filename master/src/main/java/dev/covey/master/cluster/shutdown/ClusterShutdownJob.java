@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -58,7 +59,7 @@ public record ClusterShutdownJob(NodeRequestBroker broker) implements OperationJ
         context.stage(CHECK);
         List<Resource<NodeSpec, NodeStatus>> nodes = ableNodes(context);
         context.stage(STOP);
-        Map<String, String> failures = new TreeMap<>();
+        NavigableMap<String, String> failures = new TreeMap<>();
         Map<String, JobRequest> stopping = new TreeMap<>();
         for (var node : nodes) {
             attempt(() -> stopping.put(
@@ -72,15 +73,18 @@ public record ClusterShutdownJob(NodeRequestBroker broker) implements OperationJ
         // Nodes without workloads are of no use, so a cancellation changes nothing any more.
         context.scope().reportProgress(POWER_OFF, "");
         for (var node : nodes) {
-            ask(node, ShutDown.Step.POWER_OFF).ifPresent(why -> failures.put(node.name(), why));
+            ask(node, ShutDown.Step.POWER_OFF).ifPresent(why -> failures.putIfAbsent(node.name(), why));
         }
         failures.forEach(
                 (node, why) -> context.scope().reportProgress(POWER_OFF, "Node '%s': %s".formatted(node, why)));
         if (!failures.isEmpty()) {
             throw new ProblemException(new Problem.Failed(
                     "shutdown_incomplete",
-                    "The cluster is powering off, but %s did not confirm each step. Check them."
-                            .formatted(PluralForms.count(failures.size(), "node"))));
+                    "The cluster is powering off, but a step failed on %s. Node '%s': %s"
+                            .formatted(
+                                    PluralForms.count(failures.size(), "node"),
+                                    failures.firstKey(),
+                                    failures.firstEntry().getValue())));
         }
         return PluralForms.count(nodes.size(), "machine");
     }
