@@ -23,7 +23,7 @@ abstract class FileSystemConformance extends VolumeBackendConformance {
     PoolItem createPool(Path scratch) throws IOException {
         Assumptions.assumeTrue(PROGRAMS.find("mkfs." + type).isPresent(), "needs mkfs." + type);
         image = scratch.resolve("pool.img").toString();
-        DiskFiles.extend(Path.of(image), 2L << 30);
+        DiskFiles.extend(Path.of(image), 3L << 30);
         PROGRAMS.output("mkfs." + type, "-q", image);
         String target = Files.createDirectory(scratch.resolve("pool")).toString();
         Assumptions.assumeTrue(

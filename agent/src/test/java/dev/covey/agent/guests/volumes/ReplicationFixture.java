@@ -14,6 +14,7 @@ import dev.covey.runtime.time.Clock;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.PoolItem;
 import dev.covey.wire.v1.ReplicationItem;
 import dev.covey.wire.v1.TransferEndpoint;
 import dev.covey.wire.v1.TransferRequest;
@@ -48,6 +49,7 @@ abstract class ReplicationFixture {
     final TaskRunner tasks = new TaskRunner("test");
     final Path directory;
     final long size;
+    final PoolItem pool;
     final DesiredState onA;
     final DesiredState onB;
     VolumeStore a;
@@ -71,6 +73,11 @@ abstract class ReplicationFixture {
     long bytesUntilCut = Long.MAX_VALUE;
 
     ReplicationFixture(Path directory, long size) {
+        this(directory, size, PoolItem.getDefaultInstance());
+    }
+
+    ReplicationFixture(Path directory, long size, PoolItem pool) {
+        this.pool = pool;
         this.directory = directory;
         this.size = size;
         onA = desired(Stream.concat(VOLUMES.stream().map(this::primary), Stream.of(instance("db", "data", "log"))));
@@ -88,7 +95,12 @@ abstract class ReplicationFixture {
     }
 
     final VolumeItem.Builder volume(String id) {
-        return VolumeItem.newBuilder().setId(id).setCopy(id).setSize(size).setCreate(true);
+        return VolumeItem.newBuilder()
+                .setId(id)
+                .setCopy(id)
+                .setSize(size)
+                .setPool(pool)
+                .setCreate(true);
     }
 
     final Item primary(String id) {

@@ -3,9 +3,11 @@ package dev.covey.agent.guests.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,20 +49,21 @@ final class StorageGuestTest {
                         && System.getProperty("os.arch").equals("amd64"),
                 "needs root and QEMU on Debian 12 for amd64");
 
-        String console = programs.output(
-                "bash",
-                System.getProperty("covey.root") + "/tools/test/storage-guest",
-                System.getProperty("java.home") + "/bin/java",
-                "@" + System.getProperty("covey.root") + "/tools/test/jvm.options",
-                "-Xmx400m",
-                "-XX:-UsePerfData",
-                "-Djava.io.tmpdir=/run/tmp",
-                "--class-path=" + System.getProperty("java.class.path"),
-                "org.junit.platform.console.ConsoleLauncher",
-                "execute",
-                "--disable-ansi-colors",
-                "--details-theme=ascii",
-                "--select-class=" + suite.getName());
+        String console = programs.within(TimeLimit.of(Duration.ofHours(1)))
+                .output(
+                        "bash",
+                        System.getProperty("covey.root") + "/tools/test/storage-guest",
+                        System.getProperty("java.home") + "/bin/java",
+                        "@" + System.getProperty("covey.root") + "/tools/test/jvm.options",
+                        "-Xmx400m",
+                        "-XX:-UsePerfData",
+                        "-Djava.io.tmpdir=/run/tmp",
+                        "--class-path=" + System.getProperty("java.class.path"),
+                        "org.junit.platform.console.ConsoleLauncher",
+                        "execute",
+                        "--disable-ansi-colors",
+                        "--details-theme=ascii",
+                        "--select-class=" + suite.getName());
 
         assertThat(console)
                 .containsPattern(" [1-9]\\d* tests successful")

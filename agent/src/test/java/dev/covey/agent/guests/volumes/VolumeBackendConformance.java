@@ -354,4 +354,46 @@ abstract class VolumeBackendConformance {
 
         mounts.whileMounted(List.of(volume), () -> assertThat(file).hasContent("before"));
     }
+
+    /** Both workers use this pool. A shared pool has no replicas. */
+    @Test
+    void aReplicationOfAMountedVolumeSendsOnlyItsChanges() throws IOException {
+        Assumptions.assumeTrue(PROGRAMS.find("mkfs.xfs").isPresent(), "needs xfsprogs");
+        if (VolumeStore.isShared(volume(SIZE))) {
+            return;
+        }
+        ReplicationFixture workers = new ReplicationFixture(directory, VolumeSpec.MIN_FILE_SYSTEM_BYTES, pool) {};
+        VolumeItem volume = workers.volumes().getFirst();
+        VolumeMounts mounts = new VolumeMounts(workers.a, PROGRAMS, workers.tasks);
+        workers.a.register(mounts);
+        Path container = Files.createDirectory(directory.resolve("replicated"));
+        mounts.whileMounted(
+                List.of(volume),
+                () -> PROGRAMS.output(
+                        "mount", "--bind", mounts.mountPoint(volume).toString(), container.toString()));
+        try {
+            Files.writeString(container.resolve("old"), "data".repeat(1 << 20));
+            workers.replicate(workers.a.pauseOf(List.of(volume)));
+            Files.writeString(container.resolve("new"), "change");
+            assertThat(workers.replicate(workers.a.pauseOf(List.of(volume))))
+                    .as("compared")
+                    .isFalse();
+            assertThat(workers.sentBytes).isBetween(1L, 1L << 20);
+            Files.delete(container.resolve("old"));
+            PROGRAMS.output("umount", container.toString());
+            await().atMost(Duration.ofMinutes(1)).until(() -> !workers.a.isOpen(volume));
+            workers.replicate(WritePause.NONE);
+            PROGRAMS.output(
+                    "cmp",
+                    workers.a.path(volume).toString(),
+                    workers.b.path(volume).toString());
+        } finally {
+            PROGRAMS.tryRun("umount", container.toString());
+            workers.stop();
+        }
+        for (String id : ReplicationFixture.VOLUMES) {
+            workers.a.delete(id, true);
+            workers.b.delete(id, true);
+        }
+    }
 }
