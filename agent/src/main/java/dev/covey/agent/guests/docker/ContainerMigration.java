@@ -56,7 +56,7 @@ public record ContainerMigration(DockerEngine engine, VolumeStore volumes, Clock
         awaitClosed(instance, migration);
         sent += migration.sendVolumes();
         migration.stage(
-                MigrationProgress.Stage.MEMORY, "Sent the last %d KiB. The checksums match.".formatted(sent >> 10));
+                MigrationProgress.Stage.MEMORY, "Sent the last %d KiB, whose checksums match.".formatted(sent >> 10));
     }
 
     /** A second pass over the volumes costs what the last one will. */

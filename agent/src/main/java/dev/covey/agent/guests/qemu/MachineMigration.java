@@ -77,7 +77,7 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
         if (!offer.getRunning()) {
             migration.stage(
                     MigrationProgress.Stage.DISKS,
-                    "Sent %d MiB. The checksums match.".formatted(migration.sendVolumes() >> 20));
+                    "Sent %d MiB, whose checksums match.".formatted(migration.sendVolumes() >> 20));
             return;
         }
         QemuMachine machine = engine.existing(instance.getId());

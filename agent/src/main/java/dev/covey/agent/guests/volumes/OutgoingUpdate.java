@@ -174,7 +174,6 @@ final class OutgoingUpdate implements Closeable {
 
     @Override
     public void close() throws IOException {
-
         for (Part part : parts) {
             Files.deleteIfExists(spool(part));
         }
