@@ -40,7 +40,9 @@ public final class DetachedCommand {
     public static List<String> of(String name, List<String> command, String... properties) {
         List<String> scope = new ArrayList<>(List.of("/bin/sh", "-c", IN_SCOPE, "covey-" + name));
         Stream.of(properties).forEach(property -> scope.add("--property=" + property));
-        scope.addAll(shutdownOrder());
+        if (!List.of(properties).contains(OUTLASTS_SHUTDOWN)) {
+            scope.addAll(shutdownOrder());
+        }
         boolean systemd =
                 Files.isDirectory(Path.of("/run/systemd/system")) && "root".equals(System.getProperty("user.name"));
         List<String> wrapped = new ArrayList<>(systemd && works(scope) ? scope : List.of());
@@ -52,7 +54,8 @@ public final class DetachedCommand {
 
     /**
      * Returns the options of {@code systemd-run} for a unit that a shutdown stops only after the service of this
-     * process; none outside a service. systemd stops units in the reverse order of their start.
+     * process; none outside a service. systemd stops units in the reverse order of their start. During a shutdown, such
+     * a unit cannot start until that service has stopped.
      */
     public static List<String> shutdownOrder() {
         try {

@@ -134,7 +134,11 @@ final class GuestVolumesTest {
                 """);
         String hanging = "until pgrep -xf 'sleep 100'; do sleep 0.1; done; ";
 
-        lab.duringFreeze("data", hanging + "kill -STOP $pid");
+        String order = "systemctl show --property=Before 'covey-freeze-guard-*' >/run/order; ";
+        lab.duringFreeze("data", hanging + order + "kill -STOP $pid");
+        assertThat(lab.master.run("cat /run/order"))
+                .as("an order would keep the guard from starting while the machine shuts down")
+                .isEqualToIgnoringWhitespace("Before=");
         lab.master.run(write + "; pkill -xf 'sleep 100'; kill -CONT $(cat /var/lib/covey/run/ready)");
         lab.assertNoSnapshot("data");
 
