@@ -3,6 +3,8 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.io.IOException;
@@ -140,5 +142,32 @@ final class VolumeSettingsTest {
 
         cluster.instance("bare", "w1", "'image': 'web'");
         assertThat(cluster.covey("snapshot create bare first").err()).contains("would lack its own disk");
+    }
+
+    @Test
+    void singletonsShareAVolumeOnlyWithSingletons() {
+        createDatabase(", 'protect': true");
+
+        assertThat(cluster.covey("instance create reader --image web --volume log:/l --no-wait")
+                        .err())
+                .contains("need the same class: singleton");
+        cluster.covey("instance create reader --image web --volume log:/l --protect --no-wait")
+                .succeeded();
+    }
+
+    @Test
+    void theRollbackOfOneVolumeNamesThoseThatKeepNewerData() {
+        cluster.volume("data", "w1", "", VolumeStatus.State.READY);
+        cluster.write("POST volumes {'name': 'log', 'bytes': 400000000, 'node': 'w1'}");
+        cluster.instance(
+                "db",
+                "w1",
+                "'image': 'web', 'volumes': [{'volume': 'data', 'path': '/d'}, {'volume': 'log', 'path': '/l'}]");
+        cluster.seed.status(
+                GuestKinds.INSTANCE,
+                cluster.local.get("instances/db").path("id").asString(),
+                new InstanceStatus(InstanceStatus.State.STOPPED, "w1", ""));
+
+        assertThat(cluster.covey("volume rollback data old").err()).contains("keeps the newer data of 'log'");
     }
 }

@@ -202,9 +202,9 @@ public record WorkerInstanceSpec(
         return options.volumes().stream().anyMatch(mount -> mount.volume().equals(volume));
     }
 
-    /** Returns whether others may use its volumes too. They need the same kernel, so it must never fail over. */
+    /** Returns whether others may use its volumes too. They need the same kernel, so they must be containers. */
     public boolean canShareVolumes() {
-        return kind == InstanceClass.KEEP && options.machine().isEmpty();
+        return kind != InstanceClass.REPLICA && options.machine().isEmpty();
     }
 
     /** Returns the row for which its variables and user data are sealed, given its own key. */

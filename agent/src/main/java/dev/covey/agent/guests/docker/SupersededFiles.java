@@ -7,6 +7,7 @@ import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.InstanceItem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -20,13 +21,15 @@ record SupersededFiles(DockerEngine engine, VolumeStore volumes) {
                 .flatMap(instance -> instance.getVolumesList().stream())
                 .filter(volume -> !VolumeStore.isShared(volume))
                 .findFirst()
-                .flatMap(volumes::unsavedContainerFiles);
+                .flatMap(volume -> volumes.unsavedContainerFiles(
+                        volume, created.orElseThrow().getId()));
         if (file.isEmpty()
                 || !engine.containers().containsKey(created.orElseThrow().getId())) {
             return;
         }
         Path unfinished = Path.of(file.get() + ".new");
         try {
+            DurableFiles.createDirectories(Objects.requireNonNull(unfinished.getParent()));
             engine.roots().export(created.orElseThrow().getId(), unfinished);
             DurableFiles.move(unfinished, file.get());
         } catch (IOException e) {

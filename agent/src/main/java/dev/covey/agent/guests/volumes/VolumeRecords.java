@@ -81,8 +81,9 @@ record VolumeRecords(Path directory) {
         return identity().getCopiesList().stream().anyMatch(entry -> entry.getRole() != VolumeCopy.Role.REPLICA);
     }
 
+    /** Returns the directory with a tar file for each container that a failover has taken away from this copy. */
     Path containerFiles() {
-        return directory.resolve("container-files.tar");
+        return directory.resolve("container-files");
     }
 
     Path firmwareVariables() {

@@ -258,15 +258,16 @@ public final class VolumeStore {
     }
 
     /**
-     * Returns where to keep the own files of the container that used a volume, if a failover has left this copy behind
-     * and they are not there yet. The file is deleted with the copy.
+     * Returns where to keep the own files of the container with this id, if a failover has left this copy behind and
+     * they are not there yet. The file is deleted with the copy.
      */
-    public Optional<Path> unsavedContainerFiles(VolumeItem used) {
+    public Optional<Path> unsavedContainerFiles(VolumeItem used, String instance) {
         VolumeRecords records = records(used.getCopy());
         boolean superseded = records.identity().getCopiesList().stream()
                 .anyMatch(entry -> entry.getRole() == VolumeCopy.Role.SUPERSEDED
                         && entry.getVolume().equals(used.getId()));
-        return Optional.of(records.containerFiles()).filter(file -> superseded && !Files.exists(file));
+        return Optional.of(records.containerFiles().resolve(instance + ".tar"))
+                .filter(file -> superseded && !Files.exists(file));
     }
 
     /** Returns the directory at which a volume is mounted for a moment. */

@@ -215,6 +215,15 @@ final class GuestDatabaseTest {
         lab.covey("instance restart shop");
         awaitProtection("shop", "It starts on its replicas' worker");
         assertThat(lab.covey("pool list")).containsPattern("\\(default\\) +two +[0-9]");
+        lab.covey(
+                "instance create archiver --image pg --memory 32M --protect --volume log:/wal -- sh -c 'trap exit TERM; sleep 9999 & wait'");
+        until(
+                "the container that shares a volume has its own too",
+                BOUND,
+                () -> lab.covey("instance show archiver").contains("archiver-data at /db/data"));
+        lab.covey("instance restart archiver");
+        awaitProtection("archiver", "It starts on its replicas' worker");
+        lab.exec("archiver", "echo shared >/wal/note; echo own >/db/data/note; echo beside >/note");
         insert("shop", 100);
         lab.exec("shop", "echo outside >/note");
 
@@ -229,11 +238,15 @@ final class GuestDatabaseTest {
                 BOUND,
                 () -> lab.workerOf("shop").equals("two"));
         assertThat(rows("shop")).isEqualTo(400);
+        assertThat(lab.awaitExec("archiver", "cat /wal/note /db/data/note").lines())
+                .containsExactly("shared", "own");
         lab.powerOn(one);
         until(
-                "its other files are kept",
+                "the other files of both are kept",
                 BOUND,
-                () -> one.tried(BOUND, "tar -xOf /var/lib/covey/guests/volumes/records/*/container-files.tar note")
-                        .contains("outside"));
+                () -> one.tried(
+                                BOUND,
+                                "for each in /var/lib/covey/guests/volumes/records/*/container-files/*.tar; do tar -xOf $each note; done | sort | xargs")
+                        .contains("beside outside"));
     }
 }

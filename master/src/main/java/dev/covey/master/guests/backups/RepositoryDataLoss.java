@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class RepositoryDataLoss {
     /** The rules, for the API's command runner. */
     public static final List<DataLossRule> RULES = List.of(
-            StartOperation.destroying(RepositoryJob.Action.DELETE.type, RepositoryDataLoss::ofDeletion),
+            StartOperation.destroying(RepositoryJob.Action.DELETE.type, (operation, _) -> ofDeletion(operation)),
             new DataLossRule(GuestKinds.REPOSITORY, RepositoryDataLoss::ofRetention),
             new DataLossRule(CoreKinds.NODE, RepositoryDataLoss::ofNode));
 

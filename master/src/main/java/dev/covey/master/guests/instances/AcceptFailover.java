@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.placement.VolumeDecision;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
@@ -38,7 +39,7 @@ public record AcceptFailover(String instance) implements Command {
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
         Resource<WorkerInstanceSpec, InstanceStatus> found = resources.find(GuestKinds.WORKER_INSTANCE, instance);
-        List<PlacedVolume> blocked = PlacedVolume.attachedTo(resources, found.spec()).stream()
+        List<PlacedVolume> blocked = SharingGroup.of(resources, found).volumes().stream()
                 .filter(volume -> !volume.isUnverified(resources.view()))
                 .filter(volume -> volume.resource()
                         .status()

@@ -81,10 +81,8 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
                     "Cannot change the class of instance '%s' to %s while it runs, because the class decides how it is fenced. Stop it first."
                             .formatted(old.name(), EnumNames.of(next.kind())));
         }
-        if (!next.canShareVolumes()) {
-            PlacedVolume.attachedTo(resources, next)
-                    .forEach(volume -> VolumeAttachments.requireUnshared(resources, volume, old.id()));
-        }
+        PlacedVolume.attachedTo(resources, next)
+                .forEach(volume -> VolumeAttachments.requireClassAllowsSharing(resources, volume, old.id(), next));
         WorkerInventory.requireRoom(resources, old, next);
         return next;
     }

@@ -7,6 +7,7 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.MemberRequest;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -99,7 +100,7 @@ public final class InstanceDataLoss {
                 || !instance.placement().node().isEmpty()) {
             return reasons;
         }
-        boolean replica = InstanceWorkload.of(instance) == InstanceWorkload.REPLICA;
+        boolean replica = instance.kind() == InstanceClass.REPLICA;
         String preferred = instance.placement().prefer();
         if (replica && !isActive(resources, node)) {
             reasons.add(RecreationReason.DRAINED);

@@ -3,6 +3,7 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
@@ -16,12 +17,7 @@ public enum InstanceWorkload implements WorkloadKind {
     KEEP_CONTAINER(
             "Container of class keep",
             new WorkloadOutcomes(
-                    Shared.RUNS,
-                    Shared.RESTARTS,
-                    "Stays on the node and keeps running.",
-                    Shared.BLOCKS,
-                    Shared.WAITS,
-                    Shared.RESTORED)),
+                    Shared.RUNS, Shared.RESTARTS, Shared.STAYS, Shared.BLOCKS, Shared.WAITS, Shared.RESTORED)),
     KEEP_MACHINE(
             "Virtual machine of class keep",
             new WorkloadOutcomes(
@@ -44,6 +40,15 @@ public enum InstanceWorkload implements WorkloadKind {
                     Shared.BLOCKS,
                     "Starts on another worker once its lease has run out, if all of its data is in volumes, and those are shared or have replicas from one moment within the limit on data loss. Otherwise it waits, and an alarm names the command that accepts the loss.",
                     Shared.RESTORED)),
+    SINGLETON_SHARING_VOLUMES(
+            "Singleton that shares a volume",
+            new WorkloadOutcomes(
+                    Shared.RUNS,
+                    Shared.RESTARTS,
+                    Shared.STAYS,
+                    Shared.BLOCKS,
+                    "Fails over like a singleton with volumes, but only together with all containers that share them.",
+                    Shared.RESTORED)),
     SINGLETON_WITHOUT_VOLUMES(
             "Singleton without volumes",
             new WorkloadOutcomes(
@@ -56,17 +61,13 @@ public enum InstanceWorkload implements WorkloadKind {
     PINNED(
             "Pinned instance",
             new WorkloadOutcomes(
-                    Shared.RUNS,
-                    Shared.RESTARTS,
-                    "Stays on the node and keeps running.",
-                    Shared.BLOCKS,
-                    Shared.WAITS,
-                    Shared.RESTORED));
+                    Shared.RUNS, Shared.RESTARTS, Shared.STAYS, Shared.BLOCKS, Shared.WAITS, Shared.RESTORED));
 
     /** The answers that several kinds share. */
     private static final class Shared {
         static final String RUNS = "Keeps running.";
         static final String RESTARTS = "Is shut down, and starts again with the node.";
+        static final String STAYS = "Stays on the node and keeps running.";
         static final String MOVES_FIRST =
                 "By default, first migrates to another worker with its current data. If it cannot, it is shut down and waits for the node.";
         static final String MIGRATES = "Migrates to another worker with its data. It stays if no worker fits.";
@@ -108,7 +109,7 @@ public enum InstanceWorkload implements WorkloadKind {
                     case KEEP_MACHINE -> !instance.spec().options().volumes().isEmpty();
                     case SINGLETON_WITH_VOLUMES, SINGLETON_WITHOUT_VOLUMES -> true;
                     case REPLICA -> instance.spec().running();
-                    case KEEP_CONTAINER, PINNED -> false;
+                    case KEEP_CONTAINER, SINGLETON_SHARING_VOLUMES, PINNED -> false;
                 })
                 .map(Resource::name);
     }
@@ -122,19 +123,26 @@ public enum InstanceWorkload implements WorkloadKind {
                         || InstanceMigration.active(resources.view(), instance.id())
                                 .filter(migration -> migration.standby().equals(node))
                                 .isPresent())
-                .filter(instance -> instance.spec().keepsData() && of(instance.spec()) == this);
+                .filter(instance -> instance.spec().keepsData() && of(resources, instance) == this);
     }
 
     /** Returns the kind of an instance that keeps its data. */
-    public static InstanceWorkload of(WorkerInstanceSpec instance) {
+    public static InstanceWorkload of(Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> resource) {
+        WorkerInstanceSpec instance = resource.spec();
         if (!instance.placement().node().isEmpty()) {
             return PINNED;
         }
         return switch (instance.kind()) {
             case KEEP -> instance.options().machine().isPresent() ? KEEP_MACHINE : KEEP_CONTAINER;
             case REPLICA -> REPLICA;
-            case SINGLETON ->
-                instance.options().volumes().isEmpty() ? SINGLETON_WITHOUT_VOLUMES : SINGLETON_WITH_VOLUMES;
+            case SINGLETON -> {
+                if (instance.options().volumes().isEmpty()) {
+                    yield SINGLETON_WITHOUT_VOLUMES;
+                }
+                yield SharingGroup.of(resources, resource).isAlone()
+                        ? SINGLETON_WITH_VOLUMES
+                        : SINGLETON_SHARING_VOLUMES;
+            }
         };
     }
 }

@@ -3,6 +3,7 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.model.DisplayNames;
@@ -90,15 +91,13 @@ public final class ProtectionController implements Controller {
             return List.of(EVERY_KEY);
         }
         String id = change.key().substring(change.key().lastIndexOf('/') + 1);
-        String instance = resources
-                .get(GuestKinds.VOLUME, id)
-                .map(volume -> volume.spec().instance())
-                .orElse(id);
         return resources
-                .get(GuestKinds.WORKER_INSTANCE, instance)
+                .get(GuestKinds.VOLUME, id)
+                .flatMap(volume -> SharingGroup.around(resources, PlacedVolume.of(resources, volume)))
+                .map(group -> group.members().stream())
+                .orElseGet(() -> resources.get(GuestKinds.WORKER_INSTANCE, id).stream())
                 .filter(found -> found.spec().options().protect())
                 .map(Resource::id)
-                .stream()
                 .toList();
     }
 
@@ -203,12 +202,13 @@ public final class ProtectionController implements Controller {
         if (volumes.stream().anyMatch(volume -> volume.spec().replication().isEmpty()) && !hasFilledVolumes(instance)) {
             return ReconcilePlan.NOTHING;
         }
-        Optional<Resource<NodeSpec, NodeStatus>> target = volumes.stream()
-                .flatMap(volume -> volume.replicaNode().stream())
-                .flatMap(node -> resources.get(CoreKinds.NODE, node).stream())
-                .filter(node -> node.spec().serves(NodePurpose.INSTANCES))
-                .findFirst()
-                .or(() -> chooseWorker(instance, context.untrackedResources()));
+        Optional<Resource<NodeSpec, NodeStatus>> target =
+                SharingGroup.of(context.untrackedResources(), instance).volumes().stream()
+                        .flatMap(volume -> volume.replicaNode().stream())
+                        .flatMap(node -> resources.get(CoreKinds.NODE, node).stream())
+                        .filter(node -> node.spec().serves(NodePurpose.INSTANCES))
+                        .findFirst()
+                        .or(() -> chooseWorker(instance, context.untrackedResources()));
         if (target.isEmpty()) {
             return warnOnce(instance, context).withRequeueAfter(RETRY_INTERVAL);
         }

@@ -3,6 +3,7 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.guests.placement.FailoverCheck;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -31,13 +32,17 @@ public record ProtectionView(
     /** Builds the view from the present replicas and reports. */
     public static ProtectionView of(Resource<WorkerInstanceSpec, InstanceStatus> instance, Resources resources) {
         WorkerInstanceSpec spec = instance.spec();
-        List<PlacedVolume> volumes = PlacedVolume.attachedTo(resources, spec);
+        SharingGroup group = SharingGroup.of(resources, instance);
+        List<PlacedVolume> volumes = group.volumes();
         List<VolumeStatus.Replica> replicas = new ArrayList<>();
         List<String> exposed = new ArrayList<>();
         new OwnDiskData(resources, instance)
                 .describe()
                 .filter(_ -> spec.kind() != InstanceClass.REPLICA)
                 .ifPresent(exposed::add);
+        group.beside(instance.id()).stream()
+                .filter(other -> new OwnDiskData(resources, other).describe().isPresent())
+                .forEach(other -> exposed.add("data of instance '%s'".formatted(other.name())));
         for (PlacedVolume volume : volumes) {
             Optional<VolumeStatus.Replica> replica = volume.replica(resources.view())
                     .filter(each -> each.dataFrom().isPresent() && resources.exists(CoreKinds.NODE, each.node()));
@@ -47,12 +52,12 @@ public record ProtectionView(
             }
         }
         Optional<String> whyWait = exposed.isEmpty()
-                ? whyWait(resources, spec, volumes, replicas)
+                ? whyWait(resources, spec, group, replicas).or(() -> group.whyHeld(instance.id()))
                 : Optional.of("that worker has the only copy of " + String.join(" and ", exposed));
         return new ProtectionView(
                 whyWait.isEmpty(),
                 whyWait.map(why -> "It waits for its worker, because %s.%s"
-                                .formatted(why, nextStep(instance, volumes, resources)))
+                                .formatted(why, nextStep(instance, group, resources)))
                         .orElseGet(() -> failover(spec, !replicas.isEmpty())),
                 replicas.stream().flatMap(each -> each.dataFrom().stream()).min(Comparator.naturalOrder()),
                 LastBackup.of(resources, instance.id()).map(LastBackup::at));
@@ -60,7 +65,8 @@ public record ProtectionView(
 
     /** Returns what a protected instance still needs, as a sentence after a space; empty for nothing. */
     private static String nextStep(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, List<PlacedVolume> volumes, Resources resources) {
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, SharingGroup group, Resources resources) {
+        List<PlacedVolume> volumes = group.volumes();
         if (!instance.spec().options().protect()) {
             return "";
         }
@@ -72,6 +78,9 @@ public record ProtectionView(
         }
         if (new OwnDiskData(resources, instance).describe().isPresent()) {
             return " To move its data into its volumes, restart it.";
+        }
+        if (!group.members().stream().allMatch(member -> member.spec().options().protect())) {
+            return " Protect the containers that share its volumes too.";
         }
         if (volumes.stream()
                 .anyMatch(volume -> !volume.isShared()
@@ -88,20 +97,17 @@ public record ProtectionView(
     }
 
     private static Optional<String> whyWait(
-            Resources resources,
-            WorkerInstanceSpec spec,
-            List<PlacedVolume> volumes,
-            List<VolumeStatus.Replica> replicas) {
+            Resources resources, WorkerInstanceSpec spec, SharingGroup group, List<VolumeStatus.Replica> replicas) {
         if (!spec.kind().moves() || !spec.placement().node().isEmpty()) {
             return Optional.of(spec.kind().moves() ? "it is pinned" : "its class is keep");
         }
-        if (!spec.running()) {
+        if (!group.shouldRun()) {
             return Optional.of("it is stopped");
         }
         if (replicas.stream().map(VolumeStatus.Replica::node).distinct().count() > 1) {
             return Optional.of("its replicas are on different workers");
         }
-        if (FailoverCheck.hasSeveralMoments(resources, spec)) {
+        if (FailoverCheck.hasSeveralMoments(resources, group)) {
             return Optional.of("its volumes would continue from different moments");
         }
         if (replicas.stream()
@@ -110,7 +116,7 @@ public record ProtectionView(
                                 != NodeSpec.Availability.ACTIVE)) {
             return Optional.of("its replicas' worker is out of service");
         }
-        return volumes.stream()
+        return group.volumes().stream()
                 .filter(volume -> volume.resource()
                         .status()
                         .map(VolumeStatus::state)

@@ -5,6 +5,7 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
@@ -13,6 +14,7 @@ import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
@@ -56,6 +58,19 @@ public final class VolumeAttachments {
                         .allMatch(user -> user.spec().canShareVolumes())) {
             requireDetached(resources, volume);
         }
+        volume.users(resources).stream()
+                .filter(user -> user.spec().kind() != instance.kind())
+                .findFirst()
+                .ifPresent(user -> {
+                    throw CommandPreconditions.conflict(
+                            "in_use",
+                            "Volume '%s' is attached to instance '%s'. Containers that share a volume fail over together, so they need the same class: %s."
+                                    .formatted(
+                                            volume.name(),
+                                            user.name(),
+                                            EnumNames.of(user.spec().kind())));
+                });
+        requireClassAllowsSharing(resources, volume, "", instance);
         if (!volume.spec().filling().isEmpty()
                 || volume.spec().deleting()
                 || (volume.isShared() && isInOperation(resources, volume))) {
@@ -110,8 +125,20 @@ public final class VolumeAttachments {
         requireUnshared(resources, volume, "");
     }
 
-    /** Refuses a volume that anything but the instance with this id uses. */
-    static void requireUnshared(Resources resources, PlacedVolume volume, String instance) {
+    /** Refuses a volume whose other users the instance with this id cannot have in its class. */
+    static void requireClassAllowsSharing(
+            Resources resources, PlacedVolume volume, String id, WorkerInstanceSpec instance) {
+        if (!instance.canShareVolumes()) {
+            requireUnshared(resources, volume, id);
+        } else if (instance.kind() == InstanceClass.SINGLETON) {
+            requireNoCluster(resources, volume);
+            if (!volume.usersBeside(resources, id).isEmpty()) {
+                FeatureLevel.of(resources.view()).require(2, "A singleton that shares a volume");
+            }
+        }
+    }
+
+    private static void requireNoCluster(Resources resources, PlacedVolume volume) {
         for (var cluster : resources.list(CoreKinds.CLUSTER)) {
             // A failed update goes back to the last healthy version.
             Stream<InstanceSpec> templates = Stream.concat(
@@ -127,12 +154,18 @@ public final class VolumeAttachments {
                                 .formatted(volume.name(), cluster.name()));
             }
         }
+    }
+
+    /** Refuses a volume that anything but the instance with this id uses. */
+    private static void requireUnshared(Resources resources, PlacedVolume volume, String instance) {
+        requireNoCluster(resources, volume);
         volume.usersBeside(resources, instance).stream().findFirst().ifPresent(user -> {
             throw CommandPreconditions.conflict(
                     "in_use",
                     "Volume '%s' is attached to instance '%s'. Detach it first.".formatted(volume.name(), user.name()));
         });
     }
+
     /** Refuses a volume that an instance on this worker cannot have. */
     public static void requireUsable(Resources resources, PlacedVolume volume, String node) {
         if (!volume.isAvailableOn(resources, node)) {

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.migration;
 
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.ProblemException;
@@ -47,7 +48,7 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         return node.status().flatMap(NodeStatus::absence).equals(Optional.of(PlannedAbsence.EVACUATION));
     }
 
-    /** Returns the instances on the worker that should leave it. A pinned instance never does. */
+    /** Returns the instances on the worker that should leave it. One that is pinned or shares a volume never does. */
     List<Resource<WorkerInstanceSpec, InstanceStatus>> leaving() {
         return resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .filter(instance -> instance.status()
@@ -56,6 +57,7 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
                 .filter(instance -> instance.spec().placement().node().isEmpty()
                         && instance.spec().owner().isEmpty())
                 .filter(this::shouldLeave)
+                .filter(instance -> SharingGroup.of(resources, instance).isAlone())
                 .toList();
     }
 

@@ -35,18 +35,20 @@ public record FailoverCheck(Resources resources, PlacedVolume volume, Instant wr
         String name = instance.map(Resource::name).orElse("");
         String lack = "The replica of volume '%s' lacks up to %d min of writes"
                 .formatted(volume.name(), Math.ceilDiv(loss.get().toMillis(), 60_000));
-        return reason(loss.get(), instance.map(Resource::spec))
+        return reason(loss.get())
                 .map(reason ->
                         "%s, and %s. Instance '%s' waits for its worker. To start it without these writes, run 'covey instance failover %s --yes'."
                                 .formatted(lack, reason, name, ShellWords.quote(name)));
     }
 
-    private Optional<String> reason(Duration loss, Optional<WorkerInstanceSpec> instance) {
+    private Optional<String> reason(Duration loss) {
         Duration limit = volume.spec().replication().orElseThrow().maxLoss();
         if (loss.compareTo(limit) > 0) {
             return Optional.of("its limit is %d min".formatted(limit.toMinutes()));
         }
-        if (instance.filter(spec -> hasSeveralMoments(resources, spec)).isPresent()) {
+        if (SharingGroup.around(resources, volume)
+                .filter(group -> hasSeveralMoments(resources, group))
+                .isPresent()) {
             return Optional.of("the instance's other volumes are from another moment, which can corrupt a database");
         }
         return Optional.of("its worker may still be booting after a power failure, for which it gets %d min"
@@ -65,8 +67,9 @@ public record FailoverCheck(Resources resources, PlacedVolume volume, Instant wr
     }
 
     /** Returns whether a failover would mix writable volumes of different ages. A shared volume is always current. */
-    public static boolean hasSeveralMoments(Resources resources, WorkerInstanceSpec instance) {
-        return instance.options().volumes().stream()
+    public static boolean hasSeveralMoments(Resources resources, SharingGroup group) {
+        return group.members().stream()
+                        .flatMap(member -> member.spec().options().volumes().stream())
                         .filter(mount -> !mount.readOnly())
                         .flatMap(mount -> resources.get(GuestKinds.VOLUME, mount.volume()).stream())
                         .map(each -> PlacedVolume.of(resources, each))

@@ -10,12 +10,8 @@ import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** A volume with its pool and its location, which is the initial one until it has a status. */
 public record PlacedVolume(
@@ -55,19 +51,6 @@ public record PlacedVolume(
                 .flatMap(mount -> resources.get(GuestKinds.VOLUME, mount.volume()).stream())
                 .map(volume -> of(resources, volume))
                 .toList();
-    }
-
-    /** Returns the volumes of an instance, and those of the containers that share one with it, directly or not. */
-    public static List<PlacedVolume> holdingDataOf(Resources resources, WorkerInstanceSpec instance) {
-        List<PlacedVolume> all = new ArrayList<>(attachedTo(resources, instance));
-        Set<String> seen = all.stream().map(PlacedVolume::id).collect(Collectors.toCollection(HashSet::new));
-        for (int next = 0; next < all.size(); next++) {
-            all.get(next).users(resources).stream()
-                    .flatMap(user -> attachedTo(resources, user.spec()).stream())
-                    .filter(volume -> seen.add(volume.id()))
-                    .forEach(all::add);
-        }
-        return all;
     }
 
     /** Returns whether its current data has the snapshot with this id. */

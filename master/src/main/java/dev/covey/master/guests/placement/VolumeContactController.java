@@ -68,6 +68,7 @@ public final class VolumeContactController implements Controller {
                 .filter(instance -> instance.spec().kind() == InstanceClass.SINGLETON)
                 .flatMap(instance -> PlacedVolume.attachedTo(resources, instance.spec()).stream())
                 .filter(volume -> volume.replicaNode().isPresent())
+                .distinct()
                 .toList();
         Set<String> ids = volumes.stream().map(PlacedVolume::id).collect(Collectors.toSet());
         List<RowMutation> changes = Stream.concat(

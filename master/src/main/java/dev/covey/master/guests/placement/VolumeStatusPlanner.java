@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
 /**
  * Plans the status of volumes during one pass of the instances controller, so that an instance and its volumes change
@@ -40,8 +39,11 @@ public final class VolumeStatusPlanner {
     private final ReconcileContext context;
     private final TransactionBuilder builder;
     private final ReplicaLagTracker lag;
-    private final Function<String, Duration> fencingTime;
-    private final Set<String> planned = new HashSet<>();
+    private final Fencing fencing;
+
+    /** The volumes that this pass has planned, at their next locations, by id. */
+    private final Map<String, PlacedVolume> planned = new HashMap<>();
+
     private final Map<String, Instant> writesEnded = new HashMap<>();
     private final Map<String, String> obstacles = new HashMap<>();
     private final Set<String> blocked = new HashSet<>();
@@ -50,18 +52,26 @@ public final class VolumeStatusPlanner {
     /** The ids of the instances that use each volume. */
     private final Map<String, List<String>> users = new HashMap<>();
 
-    /**
-     * Creates a planner that adds its changes to {@code builder}.
-     *
-     * @param fencingTime returns how long after its last contact a worker, given by its id, has stopped its singletons
-     */
+    /** Says until when singletons can write. Workers are given by their ids. */
+    public interface Fencing {
+        /** Returns how long after its last contact a worker has stopped its singletons. */
+        Duration fencingTime(String node);
+
+        /** Returns when this master last had contact with a worker; empty if it has had none as the active master. */
+        Optional<Instant> lastContact(String node);
+
+        /** Returns whether an instance may go on writing to its volumes. */
+        boolean mayWrite(Resource<WorkerInstanceSpec, InstanceStatus> instance);
+    }
+
+    /** Creates a planner that adds its changes to {@code builder}. */
     public VolumeStatusPlanner(
             Resources resources,
             ReconcileContext context,
             TransactionBuilder builder,
             ReplicaLagTracker lag,
-            Function<String, Duration> fencingTime) {
-        this.fencingTime = fencingTime;
+            Fencing fencing) {
+        this.fencing = fencing;
         this.resources = resources;
         this.context = context;
         this.builder = builder;
@@ -77,7 +87,26 @@ public final class VolumeStatusPlanner {
 
     /** Returns whether a volume has followed an instance in this pass. */
     public boolean isPlanned(PlacedVolume volume) {
-        return planned.contains(volume.id());
+        return planned.containsKey(volume.id());
+    }
+
+    /** Returns the worker to which another container has taken all volumes of an instance that is on {@code node}. */
+    public Optional<String> takenElsewhere(WorkerInstanceSpec instance, String node) {
+        List<PlacedVolume> volumes = PlacedVolume.attachedTo(resources, instance).stream()
+                .map(volume -> planned.getOrDefault(volume.id(), volume))
+                .filter(volume -> volume.location().provisioned())
+                .toList();
+        return volumes.stream()
+                .filter(volume -> !volume.isUsableOn(node))
+                .map(volume -> volume.location().node())
+                .findFirst()
+                .filter(other -> volumes.stream()
+                        .allMatch(volume -> volume.isUsableOn(other) && !volume.isUnverified(resources.view())));
+    }
+
+    /** Puts all volumes of a group on the worker that it fails over to. None of them may be planned yet. */
+    public void failOver(SharingGroup group, String node) {
+        group.volumes().forEach(volume -> moveTo(volume, node));
     }
 
     /** The instances of elastic clusters come and go without a command that attaches or detaches their volumes. */
@@ -97,23 +126,40 @@ public final class VolumeStatusPlanner {
     public void follow(WorkerInstanceSpec instance, InstanceStatus status, Map<String, String> migrated) {
         String node = status.node();
         for (PlacedVolume volume : PlacedVolume.attachedTo(resources, instance)) {
-            if (planned.contains(volume.id())) {
+            if (planned.containsKey(volume.id())) {
                 continue;
             }
             noteWrites(instance, status, volume);
-            VolumeStatus.Location location = volume.location();
             String copy = migrated.get(volume.id());
             if (copy != null) {
                 write(volume.migratedTo(node, copy));
-            } else if (location.node().equals(node)) {
+            } else if (volume.location().node().equals(node) || staysWithOthers(instance, volume, node)) {
                 write(volume);
-            } else if (volume.isShared() || !location.provisioned()) {
-                write(volume.at(location.movedTo(node, location.copy())));
-            } else if (instance.canShareVolumes()) {
-                write(volume); // it has followed another container after a restore
             } else {
-                failOver(volume, node);
+                moveTo(volume, node);
             }
+        }
+    }
+
+    /** After a restore, a volume may have followed another container. One container alone never takes it away. */
+    private boolean staysWithOthers(WorkerInstanceSpec instance, PlacedVolume volume, String node) {
+        return instance.canShareVolumes()
+                && volume.location().provisioned()
+                && (instance.kind() == InstanceClass.KEEP
+                        ? !volume.isShared()
+                        : hasSeveralUsers(volume) && !volume.isUsableOn(node));
+    }
+
+    private boolean hasSeveralUsers(PlacedVolume volume) {
+        return users.getOrDefault(volume.id(), List.of()).size() > 1;
+    }
+
+    private void moveTo(PlacedVolume volume, String node) {
+        VolumeStatus.Location location = volume.location();
+        if (volume.isShared() || !location.provisioned()) {
+            write(volume.at(location.movedTo(node, location.copy())));
+        } else {
+            promoteReplica(volume, node);
         }
     }
 
@@ -121,7 +167,8 @@ public final class VolumeStatusPlanner {
     private void noteWrites(WorkerInstanceSpec instance, InstanceStatus status, PlacedVolume volume) {
         boolean unreachable = status.state() == InstanceStatus.State.UNREACHABLE;
         if (instance.kind() != InstanceClass.SINGLETON
-                || !(unreachable || status.state() == InstanceStatus.State.STOPPED)) {
+                || !(unreachable || status.state() == InstanceStatus.State.STOPPED)
+                || (hasSeveralUsers(volume) && volume.users(resources).stream().anyMatch(fencing::mayWrite))) {
             return;
         }
         Instant ended = volume.resource()
@@ -129,7 +176,11 @@ public final class VolumeStatusPlanner {
                 .flatMap(VolumeStatus::writesEnded)
                 .orElseGet(() -> lastPossibleWrite(volume));
         writesEnded.put(volume.id(), ended);
-        if (unreachable && instance.running() && !volume.isUnverified(resources.view())) {
+        if (unreachable
+                && SharingGroup.around(resources, volume)
+                        .filter(SharingGroup::shouldRun)
+                        .isPresent()
+                && !volume.isUnverified(resources.view())) {
             new FailoverCheck(resources, volume, ended)
                     .obstacle()
                     .ifPresent(why -> await(volume, new NewestCopy.AwaitCopy(why, true)));
@@ -138,12 +189,16 @@ public final class VolumeStatusPlanner {
 
     /**
      * A singleton stops when its lease runs out, so the hours in which no master ran are no lost writes. Masters below
-     * feature level 2 may have led without keeping the contact current.
+     * feature level 2 may have led without keeping the stored contact current.
      */
     private Instant lastPossibleWrite(PlacedVolume volume) {
+        String node = volume.location().node();
         return VolumeContact.of(resources.view(), volume)
                 .filter(_ -> FeatureLevel.isKnownToReach(resources.view(), 2))
-                .map(contact -> contact.heardAt().plus(VolumeContact.PRECISION).plus(fencingTime.apply(contact.node())))
+                .map(contact -> contact.heardAt().plus(VolumeContact.PRECISION))
+                .map(stored ->
+                        fencing.lastContact(node).filter(stored::isBefore).orElse(stored))
+                .map(heard -> heard.plus(fencing.fencingTime(node)))
                 .filter(context.time()::isAfter)
                 .orElse(context.time());
     }
@@ -193,7 +248,7 @@ public final class VolumeStatusPlanner {
     /** Plans the volumes that follow no instance, while there is room in the transaction. */
     public void planOthers(BooleanSupplier hasRoom) {
         for (Resource<VolumeSpec, VolumeStatus> resource : resources.list(GuestKinds.VOLUME)) {
-            if (!planned.contains(resource.id()) && hasRoom.getAsBoolean()) {
+            if (!planned.containsKey(resource.id()) && hasRoom.getAsBoolean()) {
                 PlacedVolume volume = PlacedVolume.of(resources, resource);
                 if (volume.spec().deleting() && isErased(volume)) {
                     builder.delete(resource);
@@ -254,7 +309,7 @@ public final class VolumeStatusPlanner {
      * Promotes the replica. The lost worker's copy has the newest writes and the snapshots, so it becomes a volume of
      * its own instead of being overwritten.
      */
-    private void failOver(PlacedVolume volume, String node) {
+    private void promoteReplica(PlacedVolume volume, String node) {
         Optional<Instant> dataFrom = volume.replica(resources.view())
                 .filter(replica -> replica.node().equals(node))
                 .flatMap(VolumeStatus.Replica::dataFrom);
@@ -300,7 +355,7 @@ public final class VolumeStatusPlanner {
     }
 
     private void write(PlacedVolume before, Optional<VolumeStatus.Failover> failover) {
-        planned.add(before.id());
+        planned.put(before.id(), before);
         recordUser(before);
         Optional<ObservedVolume> report = report(before);
         VolumeStatus.Location old = before.location();

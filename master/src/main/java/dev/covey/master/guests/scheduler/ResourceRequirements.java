@@ -62,6 +62,20 @@ public record ResourceRequirements(
                 cpuMillis, memoryBytes, diskBytes, ports, watchdog, network, placement, workers, host);
     }
 
+    /** Returns a copy that also needs the memory and the disk space of another instance. */
+    ResourceRequirements withRoomFor(ResourceRequirements other) {
+        return new ResourceRequirements(
+                cpuMillis,
+                memoryBytes + other.memoryBytes,
+                diskBytes + other.diskBytes,
+                ports,
+                watchdog,
+                network,
+                placement,
+                failedOn,
+                host);
+    }
+
     /** Returns the requirements of a flavor, without placement constraints. */
     public static ResourceRequirements of(FlavorSpec flavor) {
         return new ResourceRequirements(

@@ -8,8 +8,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Filters and scores workers for one instance after another, reserving resources as it goes. */
@@ -40,6 +42,30 @@ public final class Scheduler {
     public Optional<CandidateNode> choose(ResourceRequirements requirements, ToLongFunction<String> rank) {
         Optional<CandidateNode> home = affinityNode(requirements);
         return preferred(requirements, home).or(() -> leastLoaded(requirements, home, rank));
+    }
+
+    /** Allocates one or more instances on the same worker; empty, with nothing allocated, if none takes them all. */
+    public Optional<CandidateNode> placeTogether(List<ResourceRequirements> all) {
+        Set<String> unfit = hosts.stream()
+                .filter(node -> all.stream().anyMatch(each -> obstacle(node, each, affinityNode(each)) != null))
+                .map(CandidateNode::id)
+                .collect(Collectors.toSet());
+        Optional<CandidateNode> chosen = choose(sum(all).failedOn(unfit), _ -> 0);
+        chosen.ifPresent(node -> all.forEach(node::allocate));
+        return chosen;
+    }
+
+    /** Explains in one sentence why {@link #placeTogether} finds no worker. */
+    public String whyNotTogether(List<ResourceRequirements> all) {
+        return Stream.concat(all.stream(), Stream.of(sum(all)))
+                .filter(each -> choose(each, _ -> 0).isEmpty())
+                .findFirst()
+                .map(this::why)
+                .orElse("No single worker can take all containers that share its volumes.");
+    }
+
+    private static ResourceRequirements sum(List<ResourceRequirements> all) {
+        return all.stream().reduce(ResourceRequirements::withRoomFor).orElseThrow();
     }
 
     private Optional<CandidateNode> leastLoaded(

@@ -2,6 +2,7 @@ package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.ShellWords;
@@ -25,7 +26,7 @@ final class SnapshotScope {
         var instance =
                 resources.find(GuestKinds.WORKER_INSTANCE, asked.instance().get());
 
-        List<PlacedVolume> volumes = PlacedVolume.holdingDataOf(resources, instance.spec());
+        List<PlacedVolume> volumes = SharingGroup.of(resources, instance).volumes();
         if (action == VolumeAction.SNAPSHOT) {
             new OwnDiskData(resources, instance)
                     .describe()
@@ -77,7 +78,7 @@ final class SnapshotScope {
         if (action == VolumeAction.ROLL_BACK || action == VolumeAction.DELETE_SNAPSHOT) {
             String id = VolumeAction.find(volume, name).id();
             volume.users(resources).stream()
-                    .filter(user -> PlacedVolume.holdingDataOf(resources, user.spec()).stream()
+                    .filter(user -> SharingGroup.of(resources, user).volumes().stream()
                             .anyMatch(other -> !other.id().equals(volume.id()) && other.hasSnapshot(id)))
                     .findFirst()
                     .ifPresent(user -> {

@@ -2,6 +2,7 @@ package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.placement.FailoverCheck;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.placement.VolumeDecision;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.operations.OperationParameters;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The changes that destroy the data of a volume or of a snapshot. */
@@ -25,15 +27,33 @@ public final class VolumeDataLoss {
             new DataLossRule(GuestKinds.VOLUME, VolumeDataLoss::ofVolume),
             new DataLossRule(CoreKinds.NODE, VolumeDataLoss::ofNode),
             new DataLossRule(VolumeDecision.PREFIX, VolumeDataLoss::ofDecision),
-            StartOperation.destroying(
-                    VolumeAction.ROLL_BACK.type(),
-                    operation -> "Everything that was written to %s since snapshot '%s' is discarded."
-                            .formatted(subject(operation), snapshot(operation))),
+            StartOperation.destroying(VolumeAction.ROLL_BACK.type(), VolumeDataLoss::ofRollback),
             StartOperation.destroying(
                     VolumeAction.DELETE_SNAPSHOT.type(),
-                    operation -> "Snapshot '%s' of %s is deleted.".formatted(snapshot(operation), subject(operation))));
+                    (operation, _) ->
+                            "Snapshot '%s' of %s is deleted.".formatted(snapshot(operation), subject(operation))));
 
     private VolumeDataLoss() {}
+
+    /** Rolling back one of several volumes is right for a system disk, and wrong for a database and its log. */
+    private static String ofRollback(OperationSpec operation, Resources resources) {
+        String id =
+                OperationParameters.of(operation, VolumeAction.Parameters.class).volume();
+        String others = resources
+                .get(GuestKinds.VOLUME, id)
+                .flatMap(volume -> SharingGroup.around(resources, PlacedVolume.of(resources, volume)))
+                .stream()
+                .flatMap(group -> group.volumes().stream())
+                .filter(other -> !other.id().equals(id))
+                .map(other -> "'" + other.name() + "'")
+                .collect(Collectors.joining(", "));
+        String loss = "Everything that was written to %s since snapshot '%s' is discarded."
+                .formatted(subject(operation), snapshot(operation));
+        return others.isEmpty()
+                ? loss
+                : "%s Its instance keeps the newer data of %s, which can corrupt a database that uses both."
+                        .formatted(loss, others);
+    }
 
     private static String subject(OperationSpec operation) {
         boolean ofInstance = OperationParameters.of(operation, VolumeAction.Parameters.class)
@@ -94,8 +114,13 @@ public final class VolumeDataLoss {
                 .map(volume -> PlacedVolume.of(after, volume));
         if (next.isEmpty()) {
             int snapshots = old.snapshots().size();
-            return Optional.of("Volume '%s' is deleted with its data%s."
-                    .formatted(old.name(), snapshots == 0 ? "" : " and " + PluralForms.count(snapshots, "snapshot")));
+            return Optional.of("Volume '%s' is deleted with its data%s.%s"
+                    .formatted(
+                            old.name(),
+                            snapshots == 0 ? "" : " and " + PluralForms.count(snapshots, "snapshot"),
+                            old.spec().origin().copy().isEmpty()
+                                    ? ""
+                                    : " So are the files that a container has left beside it in a failover."));
         }
         String node = old.location().node();
         if (!old.isShared() && exists(before, node) && !exists(after, node)) {

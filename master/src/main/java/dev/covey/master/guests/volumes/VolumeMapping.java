@@ -2,6 +2,7 @@ package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.images.ImageChecks;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.kinds.SettingsMapping;
 import dev.covey.master.platform.kinds.SettingsWrite;
@@ -109,15 +110,17 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
     private static void replicateOthersAlike(
             PlacedVolume volume, Optional<VolumeSpec.Replication> replication, SettingsWrite write) {
         Resources resources = write.resources();
-        resources
-                .get(GuestKinds.WORKER_INSTANCE, volume.spec().instance())
+        SharingGroup.around(resources, volume).stream()
+                .flatMap(group -> group.members().stream())
                 .filter(instance -> instance.spec().options().protect())
+                .findFirst()
                 .ifPresent(instance -> {
                     FieldChecks.require(
                             replication.isPresent(),
                             "replicateTo",
                             "cannot be removed while instance '%s' is protected.".formatted(instance.name()));
-                    for (PlacedVolume other : PlacedVolume.attachedTo(resources, instance.spec())) {
+                    for (PlacedVolume other :
+                            SharingGroup.of(resources, instance).volumes()) {
                         if (!other.id().equals(volume.id()) && !other.isShared()) {
                             Optional<String> node = write.gives("replicateTo")
                                     ? replication.map(each -> replicaNode(resources, other, each.node()))

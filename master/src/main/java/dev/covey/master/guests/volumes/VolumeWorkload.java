@@ -35,7 +35,7 @@ public enum VolumeWorkload implements WorkloadKind {
                     "Is kept, and is updated again afterwards.",
                     "Is kept, and is updated again afterwards.",
                     "Stays current, but nothing fails over to it.",
-                    "Is lost. The volume is degraded until 'covey volume update VOLUME --replicate-to NODE' gives it a new replica.",
+                    "Is lost. Covey chooses a new worker for a protected instance. Any other volume is degraded until 'covey volume update VOLUME --replicate-to NODE' gives it a new replica.",
                     "The volume is degraded until the node returns or the volume has a new replica.",
                     Shared.RESTORED));
 

@@ -15,11 +15,12 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.pki.RandomText;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Starts a long-running operation.
@@ -49,7 +50,7 @@ public record StartOperation(String id, String type, String subject, Map<String,
      *
      * @param loss returns a sentence about what is lost
      */
-    public static DataLossRule destroying(String type, Function<OperationSpec, String> loss) {
+    public static DataLossRule destroying(String type, BiFunction<OperationSpec, Resources, String> loss) {
         return new DataLossRule(
                 CoreKinds.OPERATION,
                 (id, before, after) -> after.get(CoreKinds.OPERATION, id).stream()
@@ -58,7 +59,7 @@ public record StartOperation(String id, String type, String subject, Map<String,
                                 && before.get(CoreKinds.OPERATION, id)
                                         .filter(old -> old.spec().attempt() == next.attempt())
                                         .isEmpty())
-                        .map(loss));
+                        .map(next -> loss.apply(next, before)));
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.PoolSpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -166,6 +167,22 @@ final class FailoverSafetyTest extends PlacementFixture {
         assertThat(status().why()).contains(why.isEmpty() ? "may still be booting" : why);
         replicate("root", dataFrom, Optional.empty());
         assertThat(status().node()).isEqualTo(why.isEmpty() ? "c" : "a");
+    }
+
+    @Test
+    void aStoredContactThatIsOutOfDateHidesNoWrites() {
+        createReplicatedMachine(1);
+        String row = "o/volume-contact/root";
+        byte[] old = engine.store.view().get(row).orElseThrow().value();
+        engine.pass(Duration.ofMinutes(10));
+        lost.put("a", engine.clock.nanos());
+        engine.pass(Duration.ofSeconds(4));
+        engine.seed.commit(new TransactionBuilder(engine.store.view()).put(row, old));
+
+        engine.pass(Duration.ofSeconds(30));
+
+        assertThat(status().node()).isEqualTo("a");
+        assertThat(status().why()).contains("lacks up to 11 min");
     }
 
     @Test

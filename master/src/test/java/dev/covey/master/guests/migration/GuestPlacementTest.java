@@ -230,7 +230,8 @@ final class GuestPlacementTest extends PlacementFixture {
         InstanceClass instanceClass = switch (kind) {
             case KEEP_CONTAINER, KEEP_MACHINE -> InstanceClass.KEEP;
             case REPLICA -> InstanceClass.REPLICA;
-            case SINGLETON_WITH_VOLUMES, SINGLETON_WITHOUT_VOLUMES, PINNED -> InstanceClass.SINGLETON;
+            case SINGLETON_WITH_VOLUMES, SINGLETON_SHARING_VOLUMES, SINGLETON_WITHOUT_VOLUMES, PINNED ->
+                InstanceClass.SINGLETON;
         };
         var placement = new InstanceSpec.Placement(kind == InstanceWorkload.PINNED ? "a" : "", "", "", "");
         engine.seed
@@ -251,13 +252,12 @@ final class GuestPlacementTest extends PlacementFixture {
                                 Optional.empty(),
                                 LaunchSettings.NONE,
                                 machine ? old.options() : InstanceOptions.DEFAULT));
-        assertThat(InstanceWorkload.of(
-                        resources().require(GuestKinds.WORKER_INSTANCE, "vm").spec()))
+        assertThat(InstanceWorkload.of(resources(), resources().require(GuestKinds.WORKER_INSTANCE, "vm")))
                 .isEqualTo(kind);
     }
 
     @ParameterizedTest
-    @EnumSource(InstanceWorkload.class)
+    @EnumSource(value = InstanceWorkload.class, mode = EnumSource.Mode.EXCLUDE, names = "SINGLETON_SHARING_VOLUMES")
     void aDrainDoesWhatTheKindOfWorkloadSays(InstanceWorkload kind) {
         createAs(kind);
         drain("a");

@@ -168,11 +168,7 @@ abstract class PlacementFixture {
     void drain(String node) {
         engine.seed.commit(new NodeMapping(AllProducts.DEFAULT.workloads(new ClusterMetrics()))
                 .setAvailability(node, NodeSpec.Availability.DRAINED)
-                .plan(new CommandContext(
-                        resources(),
-                        engine.clock.instant(),
-                        new SeededIdGenerator(1),
-                        new CommandActor("anna", AccessRole.ADMIN)))
+                .plan(commandContext())
                 .builder());
     }
 
@@ -180,5 +176,13 @@ abstract class PlacementFixture {
         TransactionBuilder level = new TransactionBuilder(engine.store.view());
         FeatureLevel.latest().addTo(level);
         engine.seed.commit(level);
+    }
+
+    CommandContext commandContext() {
+        return new CommandContext(
+                resources(),
+                engine.clock.instant(),
+                new SeededIdGenerator(1),
+                new CommandActor("anna", AccessRole.ADMIN));
     }
 }

@@ -3,6 +3,9 @@ package dev.covey.master.guests.instances.status;
 import dev.covey.master.guests.placement.FailoverCheck;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
+import dev.covey.master.guests.placement.VolumeStatusPlanner;
+import dev.covey.master.guests.scheduler.CandidateNode;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.SpreadPlacer;
 import dev.covey.master.guests.scheduler.WorkerInventory;
@@ -18,6 +21,7 @@ import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -37,7 +41,7 @@ public record InstanceRescheduler(
         WorkerInventory workers,
         SpreadPlacer placer,
         Instant time)
-        implements MigrationPolicy.Rescheduling {
+        implements MigrationPolicy.Rescheduling, VolumeStatusPlanner.Fencing {
 
     private static final Duration FIRST_REPORT = Duration.ofSeconds(5);
 
@@ -83,9 +87,10 @@ public record InstanceRescheduler(
         }
         boolean singleton = instance.spec().kind() == InstanceClass.SINGLETON;
         if (singleton ? isFenced(instance.spec(), before) : outage.shouldReschedule(node)) {
+            SharingGroup group = SharingGroup.of(resources, instance);
             return Optional.of(
-                    instance.spec().running()
-                            ? failOver(instance, before)
+                    group.shouldRun()
+                            ? failOver(instance, group, before)
                             : unreachable(before, "Its worker is not responding."));
         }
         if (singleton && silence.isLeaseRevoked(node)) {
@@ -246,22 +251,64 @@ public record InstanceRescheduler(
         return nodeStatus(node).flatMap(NodeStatus::absence).isPresent();
     }
 
-    private InstanceStatus failOver(Resource<WorkerInstanceSpec, InstanceStatus> resource, InstanceStatus before) {
-        WorkerInstanceSpec instance = resource.spec();
-        Optional<String> obstacle = new OwnDiskData(resources, resource)
+    private InstanceStatus failOver(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, SharingGroup group, InstanceStatus before) {
+        Optional<String> obstacle = new OwnDiskData(resources, instance)
                 .whyNoFailover(before.node())
-                .or(() -> PlacedVolume.attachedTo(resources, instance).stream()
+                .or(() -> group.whyHeld(instance.id()).map("It waits for its worker, because %s."::formatted))
+                .or(() -> group.beside(instance.id()).stream()
+                        .filter(other -> !mayLeave(other))
+                        .findFirst()
+                        .map(other -> "It fails over only together with instance '%s'.".formatted(other.name())))
+                .or(() -> group.volumes().stream()
                         .flatMap(volume -> whyNoFailover(volume).stream())
                         .findFirst());
         if (obstacle.isPresent()) {
             return unreachable(before, obstacle.get());
         }
-        ResourceRequirements requirements = workers.needAfterLoss(instance);
-        return placer.place(instance, requirements)
-                .map(candidateNode -> new InstanceStatus(State.PENDING, candidateNode.id(), "", before.node()))
+        List<ResourceRequirements> needs = group.members().stream()
+                .map(member -> workers.needAfterLoss(member.spec()))
+                .toList();
+        Optional<CandidateNode> target = group.isAlone()
+                ? placer.place(instance.spec(), needs.getFirst())
+                : placer.scheduler().placeTogether(needs);
+        return target.map(node -> new InstanceStatus(State.PENDING, node.id(), "", before.node()))
                 .orElseGet(() -> unreachable(
                         before,
-                        "Its worker is not responding. " + placer.scheduler().why(requirements)));
+                        "Its worker is not responding. " + placer.scheduler().whyNotTogether(needs)));
+    }
+
+    /** Returns whether a singleton has certainly stopped, and would leave no data on its own disk behind. */
+    private boolean mayLeave(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        return instance.status()
+                .filter(status -> !status.node().isEmpty())
+                .map(status -> isFenced(instance.spec(), status)
+                        && new OwnDiskData(resources, instance)
+                                .whyNoFailover(status.node())
+                                .isEmpty())
+                .orElse(true);
+    }
+
+    @Override
+    public Duration fencingTime(String node) {
+        return silence.timeouts(node).rescheduled();
+    }
+
+    @Override
+    public Optional<Instant> lastContact(String node) {
+        return Optional.of(time.minusNanos(silence.now() - silence.lastHeard(node)))
+                .filter(_ -> silence.wasHeard(node));
+    }
+
+    /** Goes by the instance's stored status and its last report. */
+    @Override
+    public boolean mayWrite(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        return instance.spec().kind() != InstanceClass.SINGLETON
+                || instance.status()
+                        .filter(status -> !status.node().isEmpty()
+                                && status.state() != State.UNREACHABLE
+                                && reported(instance.id(), status).state() != State.STOPPED)
+                        .isPresent();
     }
 
     /** The end of the writes is recorded together with the withdrawal of the lease, or else in this pass. */

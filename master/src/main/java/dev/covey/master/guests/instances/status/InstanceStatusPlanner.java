@@ -3,11 +3,13 @@ package dev.covey.master.guests.instances.status;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.NewestCopy;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.placement.VolumeStatusPlanner;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.SpreadPlacer;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.CloudServerSpec;
+import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -45,6 +47,7 @@ record InstanceStatusPlanner(
     private InstanceStatus onWorker(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         InstanceStatus next = InstanceMigration.active(view(), instance.id())
                 .map(migration -> migrate(instance, migration))
+                .or(() -> followSharedVolumes(instance))
                 .orElseGet(() -> schedule(instance));
         return disks.conclude(instance, next, builder);
     }
@@ -97,7 +100,7 @@ record InstanceStatusPlanner(
                 instance.status().filter(status -> !status.node().isEmpty());
         InstanceStatus next = before.map(status -> afterRestore(instance, status)
                         .or(() -> awaitOwnDisk(instance, status))
-                        .orElseGet(() -> rescheduler.computeStatus(instance, status)))
+                        .orElseGet(() -> reschedule(instance, status)))
                 .orElseGet(() -> place(instance));
         boolean leaves = before.filter(old -> !old.node().equals(next.node())
                         || (next.state() == InstanceStatus.State.MOVING
@@ -110,6 +113,36 @@ record InstanceStatusPlanner(
             volumes.follow(instance.spec(), next, Map.of());
         }
         return next;
+    }
+
+    /** The first member of a group that fails over takes the volumes of all members along, in one transaction. */
+    private InstanceStatus reschedule(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
+        InstanceStatus next = rescheduler.computeStatus(instance, before);
+        if (!next.node().equals(before.node())) {
+            SharingGroup group = SharingGroup.of(rescheduler.resources(), instance);
+            if (group.volumes().stream().anyMatch(volumes::isPlanned)) {
+                return before; // another member has stayed in this pass
+            }
+            volumes.failOver(group, next.node());
+        }
+        return next;
+    }
+
+    /**
+     * Returns the status of a singleton whose volumes have left with another member of its group; empty for all others.
+     * It never gets a lease on its old worker again, even if that worker has just returned.
+     */
+    private Optional<InstanceStatus> followSharedVolumes(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        WorkerInstanceSpec spec = instance.spec();
+        String why = "It follows the volumes that it shares.";
+        return instance.status()
+                .filter(before -> spec.kind() == InstanceClass.SINGLETON
+                        && spec.canShareVolumes()
+                        && !before.node().isEmpty())
+                .flatMap(before -> volumes.takenElsewhere(spec, before.node())
+                        .map(node -> rescheduler.isFenced(spec, before)
+                                ? new InstanceStatus(InstanceStatus.State.PENDING, node, why, before.node())
+                                : rescheduler.followData(instance, before, node, why)));
     }
 
     /**

@@ -149,8 +149,7 @@ public final class InstancesController implements Controller {
                 placer,
                 context.time());
         TransactionBuilder builder = context.newTransaction();
-        VolumeStatusPlanner volumes = new VolumeStatusPlanner(
-                resources, context, builder, lag, node -> silence.timeouts(node).rescheduled());
+        VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder, lag, rescheduler);
         var planner = new InstanceStatusPlanner(
                 rescheduler, migrations, volumes, new OwnDiskSearch(resources), builder, context.time());
         Set<String> watched = new HashSet<>();
