@@ -2,9 +2,11 @@ package dev.covey.agent.guests.archives;
 
 import dev.covey.agent.guests.docker.ContainerRoots;
 import dev.covey.agent.guests.docker.DockerEngine;
+import dev.covey.agent.guests.docker.RootCopy;
 import dev.covey.agent.guests.instances.ImageExporter;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceReconciler;
+import dev.covey.agent.guests.volumes.SnapshotMoment;
 import dev.covey.agent.guests.volumes.VolumeReconciler;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.desired.DesiredState;
@@ -197,10 +199,9 @@ public record ArchiveTasks(
         Path configuration = scratch.resolve(ArchiveFormat.CONFIGURATION);
         Path root = scratch.resolve(ArchiveFormat.ROOT);
         if (!instance.hasMachine()) {
-            containers.roots().export(instance.getId(), root);
             Files.write(configuration, containers.roots().configuration(instance.getId()));
         }
-        VolumeStore.TemporarySnapshot snapshot = volumes.temporarySnapshot(instance.getVolumesList());
+        VolumeStore.TemporarySnapshot snapshot = snapshot(instance, source.getOwnDiskHasData(), root);
         try {
             List<VolumeItem> disks = assigned(source).getVolumesList();
             for (int index = 0; index < disks.size(); index++) {
@@ -225,6 +226,28 @@ public record ArchiveTasks(
         } catch (IOException e) {
             snapshot.close();
             throw e;
+        }
+    }
+
+    /** Takes a snapshot of the volumes, and writes a container's own files to {@code root}. */
+    private VolumeStore.TemporarySnapshot snapshot(InstanceItem instance, boolean ownDiskHasData, Path root)
+            throws IOException, InstanceException {
+        if (instance.hasMachine() || !ownDiskHasData) {
+            if (!instance.hasMachine()) {
+                containers.roots().export(instance.getId(), root);
+            }
+            return volumes.temporarySnapshot(instance.getVolumesList(), SnapshotMoment.ALONE);
+        }
+        try (RootCopy copy = new RootCopy(containers, instance.getId(), root, tasks)) {
+            copy.begin();
+            VolumeStore.TemporarySnapshot snapshot = volumes.temporarySnapshot(instance.getVolumesList(), copy);
+            try {
+                copy.finish();
+                return snapshot;
+            } catch (IOException | InstanceException e) {
+                snapshot.close();
+                throw e;
+            }
         }
     }
 

@@ -170,8 +170,8 @@ final class ContainerFiles implements AutoCloseable {
     }
 
     /**
-     * Adds own files to an archive, directories without their content. The container must have stopped: a running one
-     * could replace a directory with a symlink to the worker's files meanwhile.
+     * Adds own files to an archive, directories without their content. The container must be stopped or paused: a
+     * running one could replace a directory with a symlink to the worker's files meanwhile.
      *
      * @param names with all their parents
      * @param list a scratch file
@@ -200,7 +200,6 @@ final class ContainerFiles implements AutoCloseable {
                 content.transferTo(OutputStream.nullOutputStream());
                 requireSuccess(tar.awaitExit(), "tar");
             } finally {
-
                 Files.deleteIfExists(list);
             }
         }

@@ -60,7 +60,6 @@ public final class DockerEngine implements InstanceEngine {
     private static final int STOPPED_WITHIN_SECONDS = 10;
 
     private final String node;
-
     private final DockerConnection access;
     private final DockerNetworks networks;
     private final HostPrograms programs;
@@ -75,7 +74,7 @@ public final class DockerEngine implements InstanceEngine {
     private final RegistryPulls pulls;
     private final UserNamespaces users;
     private final Set<String> inSnapshot = ConcurrentHashMap.newKeySet();
-
+    private final ContainerPauses pauses;
     private final EngineChoice choice;
     private final RunningSizes sizes;
     private final OwnDisks disks;
@@ -121,6 +120,7 @@ public final class DockerEngine implements InstanceEngine {
             Clock clock) {
         this.storage = storage;
         this.clock = clock;
+        this.pauses = new ContainerPauses(clock);
         this.applied = new AppliedSettings(storage.directory());
         this.secrets = new SecretMounts(storage.directory());
         this.declared = new DeclaredVolumes(storage.directory());
@@ -265,8 +265,14 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public Optional<String> checkHealth(InstanceItem instance) throws InstanceException {
-        return access.call(
-                "to run the health command", docker -> DockerOperations.checkHealth(docker, instance, clock));
+        return access.call("to run the health command", docker -> {
+            pauses.awaitEnd(instance.getId());
+            return DockerOperations.checkHealth(docker, instance, clock);
+        });
+    }
+
+    ContainerPauses pauses() {
+        return pauses;
     }
 
     @Override

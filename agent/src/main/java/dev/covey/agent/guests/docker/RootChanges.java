@@ -12,14 +12,15 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
- * Finds what a container has changed since its files were exported, and writes it as an image layer, in which a
- * deletion is a whiteout (OCI Image Format 1.1, "Layer Changeset"). For one thread.
+ * Finds what a container has changed since its files were exported. It either updates the export, or writes the changes
+ * as an image layer, in which a deletion is a whiteout (OCI Image Format 1.1, "Layer Changeset"). For one thread.
  */
 final class RootChanges implements AutoCloseable {
 
@@ -34,6 +35,12 @@ final class RootChanges implements AutoCloseable {
 
     /** The files that the export has, with their stamps from before it. */
     private final Map<String, Long> exported = new HashMap<>();
+
+    /** The export's hard links, with the file that has their content there. */
+    private final Map<String, String> links = new HashMap<>();
+
+    /** The files that {@link #writeChangedFiles} has written again, or has found to be deleted. */
+    private final Set<String> outdated = new HashSet<>();
 
     /** How the files differ from the export. */
     private final class Difference {
@@ -71,17 +78,23 @@ final class RootChanges implements AutoCloseable {
 
     /** Records which files the export has. */
     void afterExport(Path export) throws IOException {
-        try (TarArchiveInputStream tar =
-                new TarArchiveInputStream(new BufferedInputStream(Files.newInputStream(export)))) {
+        try (TarArchiveInputStream tar = openTar(export)) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 String name = ContainerRoots.plain(entry.getName());
                 if (files.isOwn(name)) {
                     exported.put(name, Objects.requireNonNullElse(scanned.remove(name), UNKNOWN));
+                    if (entry.isLink()) {
+                        links.put(name, ContainerRoots.plain(entry.getLinkName()));
+                    }
                 }
                 checkCount(exported.size());
             }
         }
         scanned.clear();
+    }
+
+    private static TarArchiveInputStream openTar(Path file) throws IOException {
+        return new TarArchiveInputStream(new BufferedInputStream(Files.newInputStream(file)));
     }
 
     private static void checkCount(int count) throws IOException {
@@ -97,22 +110,65 @@ final class RootChanges implements AutoCloseable {
         return difference.bytes;
     }
 
-    /** Writes the layer. The container must have stopped. */
-    void write(Path layer) throws IOException {
+    private Difference finalDifference() throws IOException {
         Difference difference = new Difference();
         if (!files.scan(difference::add)) {
             throw new IOException("find cannot read all files");
         }
+        return difference;
+    }
+
+    /** Writes a tar file of the changed files, for {@link #merge}. The container must be paused. */
+    void writeChangedFiles(Path file) throws IOException {
+        Difference difference = finalDifference();
+        outdated.addAll(difference.changed);
+        outdated.addAll(difference.deleted);
+        // In an overlay, a hard link keeps its stamp when the file that it names is replaced.
+        Stream<String> orphans =
+                links.keySet().stream().filter(link -> outdated.contains(links.get(link)) && !outdated.contains(link));
+        NavigableSet<String> names = withParents(Stream.concat(difference.changed.stream(), orphans));
+        outdated.addAll(names);
+        try (TarArchiveOutputStream tar = ContainerRoots.createTar(file)) {
+            files.archive(names, Path.of(file + ".list"), tar);
+        }
+    }
+
+    private NavigableSet<String> withParents(Stream<String> names) {
+        return names.flatMap(name -> Stream.iterate(name, path -> !path.isEmpty(), ContainerFiles::parent))
+                .filter(files::isOwn)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Writes the export with the changed files. Those come last, so that the rest is where it was in other copies. */
+    void merge(Path export, Path changedFiles, Path to) throws IOException {
+        try (TarArchiveOutputStream tar = ContainerRoots.createTar(to)) {
+            copy(export, outdated, tar);
+            copy(changedFiles, Set.of(), tar);
+        }
+    }
+
+    private static void copy(Path file, Set<String> except, TarArchiveOutputStream to) throws IOException {
+        try (TarArchiveInputStream from = openTar(file)) {
+            for (TarArchiveEntry entry = from.getNextEntry(); entry != null; entry = from.getNextEntry()) {
+                if (!except.contains(ContainerRoots.plain(entry.getName()))) {
+                    to.putArchiveEntry(entry);
+                    from.transferTo(to);
+                    to.closeArchiveEntry();
+                }
+            }
+        }
+    }
+
+    /** Writes the layer. The container must have stopped. */
+    void write(Path layer) throws IOException {
+        Difference difference = finalDifference();
         List<String> deleted = difference.deleted.stream()
                 .filter(name -> difference.directories.contains(ContainerFiles.parent(name)))
                 .sorted()
                 .toList();
         // An engine gives a directory that the layer does not name a default owner and mode.
-        NavigableSet<String> names = new TreeSet<>();
-        Stream.concat(difference.changed.stream(), deleted.stream().map(ContainerFiles::parent))
-                .flatMap(name -> Stream.iterate(name, path -> !path.isEmpty(), ContainerFiles::parent))
-                .filter(files::isOwn)
-                .forEach(names::add);
+        NavigableSet<String> names = withParents(
+                Stream.concat(difference.changed.stream(), deleted.stream().map(ContainerFiles::parent)));
         try (TarArchiveOutputStream tar = ContainerRoots.createTar(layer)) {
             files.archive(names, layer.resolveSibling(layer.getFileName() + ".list"), tar);
             for (String name : deleted) {

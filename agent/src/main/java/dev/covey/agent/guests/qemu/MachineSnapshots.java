@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.changes.ChangeTracker;
+import dev.covey.agent.guests.volumes.SnapshotMoment;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.guests.volumes.VolumeUser;
 import dev.covey.agent.guests.volumes.WritePause;
@@ -46,9 +47,9 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
     }
 
     @Override
-    public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+    public void snapshot(List<VolumeItem> volumes, String id, SnapshotMoment moment) throws IOException {
         QemuMachine machine = userOf(volumes.getFirst());
-        alone(machine, () -> take(machine, volumes, id));
+        alone(machine, () -> moment.around(() -> take(machine, volumes, id)));
     }
 
     private QemuMachine userOf(VolumeItem volume) throws IOException {

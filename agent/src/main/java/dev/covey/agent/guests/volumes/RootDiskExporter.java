@@ -31,7 +31,8 @@ public record RootDiskExporter(DesiredState desired, VolumeStore store, HostProg
         ConfinedDisk copy = ConfinedDisk.in(work);
         Path image = work.resolve("image.qcow2");
         try {
-            try (VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(List.of(root))) {
+            try (VolumeStore.TemporarySnapshot snapshot =
+                    store.temporarySnapshot(List.of(root), SnapshotMoment.ALONE)) {
                 convert(snapshot.path(root), "raw", copy.file());
             }
             Files.setPosixFilePermissions(copy.file(), PosixFilePermissions.fromString("rw-rw-rw-"));

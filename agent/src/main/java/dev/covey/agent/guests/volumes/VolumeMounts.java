@@ -262,20 +262,20 @@ public final class VolumeMounts implements VolumeUser {
     }
 
     @Override
-    public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+    public void snapshot(List<VolumeItem> volumes, String id, SnapshotMoment moment) throws IOException {
         try (LiveSnapshot snapshot = new LiveSnapshot(store, volumes, id)) {
             snapshot.begin();
-            freezeAfter(volumes, snapshot::catchUp, snapshot::finish);
+            afterRounds(volumes, snapshot::catchUp, () -> moment.around(() -> whileFrozen(volumes, snapshot::finish)));
         }
     }
 
     @Override
     public void pauseWrites(List<VolumeItem> volumes, WritePause.Round round) throws IOException {
-        freezeAfter(volumes, round, round::copy);
+        afterRounds(volumes, round, () -> whileFrozen(volumes, round::copy));
     }
 
     /** A freeze writes out the page cache while it blocks the guest, so the rounds before it empty the cache. */
-    private void freezeAfter(List<VolumeItem> volumes, WritePause.Round round, MountedWork frozen) throws IOException {
+    private void afterRounds(List<VolumeItem> volumes, WritePause.Round round, MountedWork freeze) throws IOException {
         whileMounted(volumes, () -> {
             WritePause.Round.converge(() -> {
                 for (VolumeItem volume : volumes) {
@@ -284,7 +284,7 @@ public final class VolumeMounts implements VolumeUser {
                 }
                 return round.copy();
             });
-            whileFrozen(volumes, frozen);
+            freeze.run();
         });
     }
 

@@ -338,7 +338,8 @@ public final class VolumeReplicator {
                 throws IOException {
             int taken = channel.lastReply().getTakesFurtherVolumes() ? volumes.size() : 1;
             long sent = 0;
-            try (VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(volumes.subList(0, taken))) {
+            try (VolumeStore.TemporarySnapshot snapshot =
+                    store.temporarySnapshot(volumes.subList(0, taken), SnapshotMoment.ALONE)) {
                 for (VolumeItem volume : snapshot.volumes()) {
                     store.changes(volume).dropVersions();
                     sent += BlockSync.send(snapshot.path(volume), volume.getSize(), channel, progress);

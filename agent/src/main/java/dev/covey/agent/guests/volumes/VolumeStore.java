@@ -448,6 +448,10 @@ public final class VolumeStore {
 
     /** Takes a snapshot of one instance's volumes, all at the same moment, even while it runs. */
     public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+        snapshot(volumes, id, SnapshotMoment.ALONE);
+    }
+
+    private void snapshot(List<VolumeItem> volumes, String id, SnapshotMoment moment) throws IOException {
         try (Locks _ = lock(volumes)) {
             requireRoomForCopies(volumes);
             Map<VolumeUser, List<VolumeItem>> open = byUser(volumes);
@@ -460,8 +464,11 @@ public final class VolumeStore {
                     snapshotQuiet(volume, id);
                 }
             }
+            if (open.isEmpty()) {
+                moment.around(() -> {});
+            }
             for (Map.Entry<VolumeUser, List<VolumeItem>> each : open.entrySet()) {
-                each.getKey().snapshot(each.getValue(), id);
+                each.getKey().snapshot(each.getValue(), id, moment);
             }
             for (VolumeItem volume : volumes) {
                 DiskFiles.sync(backend(volume).snapshotPath(volume.getCopy(), id));
@@ -489,9 +496,9 @@ public final class VolumeStore {
     }
 
     /** Like {@link #snapshot}, for a backup, a clone or a replica. The caller must close it. */
-    public TemporarySnapshot temporarySnapshot(List<VolumeItem> volumes) throws IOException {
+    public TemporarySnapshot temporarySnapshot(List<VolumeItem> volumes, SnapshotMoment moment) throws IOException {
         String id = TEMPORARY + HexFormat.of().formatHex(ids.secret(4));
-        snapshot(volumes, id);
+        snapshot(volumes, id, moment);
         return new TemporarySnapshot(this, volumes, id);
     }
 

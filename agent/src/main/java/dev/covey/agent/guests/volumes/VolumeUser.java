@@ -14,7 +14,7 @@ public interface VolumeUser {
      * Takes a snapshot of volumes that one of its instances has open, all at the same moment and with their file
      * systems frozen where possible. The caller holds their locks.
      */
-    void snapshot(List<VolumeItem> volumes, String id) throws IOException;
+    void snapshot(List<VolumeItem> volumes, String id, SnapshotMoment moment) throws IOException;
 
     /** Gives the {@link ChangeTracker} of an open volume a log, if it can. The caller holds the volume's lock. */
     void logWrites(VolumeItem volume) throws IOException;

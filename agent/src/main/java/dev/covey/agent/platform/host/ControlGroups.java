@@ -176,6 +176,44 @@ public final class ControlGroups {
         Files.writeString(memory.resolve("memory.limit_in_bytes"), String.valueOf(memoryBytes));
     }
 
+    /** Returns the freezer of a running container. */
+    public Freezer freezer(String container) throws IOException {
+        Path group = find(hierarchy("freezer").toRealPath(), container);
+        Path state = group.resolve("freezer.state");
+        return Files.exists(state)
+                ? new Freezer(state, "FROZEN", "THAWED", state, "FROZEN")
+                : new Freezer(group.resolve("cgroup.freeze"), "1", "0", group.resolve("cgroup.events"), "frozen 1");
+    }
+
+    /**
+     * Stops and continues all processes of a group, which cannot notice or prevent that.
+     *
+     * @param control takes the value {@code on} or {@code off}
+     * @param state has the line {@code frozen} once the last process has stopped
+     */
+    public record Freezer(Path control, String on, String off, Path state, String frozen) {
+        /** Begins to stop the processes, and returns whether all have stopped. Repeat it until they have. */
+        public boolean freeze() throws IOException {
+            Files.writeString(control, on);
+            return isFrozen();
+        }
+
+        /** Returns whether the group exists and all of its processes have stopped. */
+        public boolean isFrozen() {
+            return KernelFiles.read(state).lines().anyMatch(frozen::equals);
+        }
+
+        /** Lets the processes continue. */
+        public void thaw() throws IOException {
+            Files.writeString(control, off);
+        }
+
+        /** Returns a command that does what {@link #thaw} does. */
+        public List<String> thawCommand() {
+            return List.of("sh", "-c", "echo \"$0\" >\"$1\"", off, control.toString());
+        }
+    }
+
     /** Moves a process into a new group, unless systemd has put it into one with that name. */
     public void enter(String name, long pid) throws IOException {
         if (Files.readString(Path.of("/proc", String.valueOf(pid), "cgroup")).contains(name)) {

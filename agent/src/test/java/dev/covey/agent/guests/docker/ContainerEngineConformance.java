@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** What Covey needs of a real container engine, which runs in namespaces of its own. Needs root and BusyBox. */
@@ -350,6 +353,43 @@ abstract class ContainerEngineConformance {
         assertThat(run("copy", "echo $FROM_IMAGE-$DB_PASSWORD; cat /app/new /etc/machine-id /data/seed"))
                 .isEqualTo("yes-\nkept\ndata/seed\n");
         assertThat(run("copy", "stat -c %u:%g /app /app/new")).isEqualTo("0:0\n7:8\n");
+    }
+
+    /** The container counts in one file of its root and one of its VOLUME, and replaces both each time. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCopyOfARunningContainerIsFromOneMoment(boolean changesAreKnown) throws Exception {
+        start(instance(
+                        "busy",
+                        "trap exit TERM; mkdir /data/sub; n=0; while :; do n=$((n + 1)); for to in /count /data/sub/count; do"
+                                + " echo $n >$to.new; mv $to.new $to; done; done")
+                .build());
+        run("busy", "chown 7:8 /app; chmod 710 /app; ln /app/same /app/twin");
+        Path root = directory.resolve("copy.tar");
+        Path counter = Path.of("/proc/%d/root/count".formatted(engine().pid("busy")));
+        String listing = "cd /; find app -exec stat -c '%n %F %u:%g %a' {} + | sort; cat app/twin app/new";
+        List<String> counted = new ArrayList<>();
+        String expected;
+        try (RootCopy copy = new RootCopy(engine(), "busy", root, tasks)) {
+            if (changesAreKnown) {
+                copy.begin();
+            }
+            run("busy", "cd /app; rm -r gone old same; echo file >old; echo new >new; chmod 4711 mode");
+            expected = run("busy", listing);
+            copy.around(() -> counted.add(Files.readString(counter)));
+            copy.finish();
+        }
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !Files.readString(counter).equals(counted.getFirst()));
+
+        engine().roots().load("there", root, engine().roots().configuration("busy"));
+        InstanceItem there = instance("there", IDLE).build();
+        engine().createFromRoot(there);
+        engine().start(there);
+        assertThat(run("there", listing)).isEqualTo(expected);
+        assertThat(run("there", "cat /count")).isEqualTo(counted.getFirst());
+        assertThat(run("there", "echo $(($(cat /count) - $(cat /data/sub/count)))"))
+                .isIn("0\n", "1\n");
     }
 
     @Test

@@ -195,7 +195,7 @@ final class BlockSyncTest {
         store.register(new UntrackedGuest() {
 
             @Override
-            public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+            public void snapshot(List<VolumeItem> volumes, String id, SnapshotMoment moment) throws IOException {
                 store.emptySnapshot(volume, id);
                 throw new IllegalStateException("crash");
             }

@@ -86,7 +86,7 @@ final class ReplicationTest extends ReplicationFixture {
         a.register(new UntrackedGuest() {
 
             @Override
-            public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+            public void snapshot(List<VolumeItem> volumes, String id, SnapshotMoment moment) throws IOException {
                 frozenTogether.add(volumes.size());
                 for (VolumeItem volume : volumes) {
                     a.snapshotQuiet(volume, id);

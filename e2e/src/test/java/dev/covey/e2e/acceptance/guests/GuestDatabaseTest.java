@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real PostgreSQL goes through a power cut, and through three shutdowns of the whole cluster. */
 @Tag("acceptance")
@@ -194,7 +196,32 @@ final class GuestDatabaseTest {
         lab.covey("snapshot rollback db before --yes");
         lab.covey("instance start db");
         assertThat(rows("db")).isEqualTo(500);
-        lab.covey("instance delete db --yes");
+        deleteWithAllVolumes("db");
+    }
+
+    /** Its data is in the image's VOLUME. The log is on its own disk, or in a volume. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Order(5)
+    void aCopyOfABusyDatabaseOutsideVolumesRecovers(boolean logInVolume) {
+        lab.covey("volume create journal --size 300M --on one");
+        lab.covey("instance create busy --image pg --memory 128M" + (logInVolume ? " --volume journal:/wal" : ""));
+        sql("busy", "CREATE TABLE t (n serial)");
+        String writer = "while %spsql -h /tmp -U postgres -qc 'INSERT INTO t DEFAULT VALUES' -c CHECKPOINT; do :; done";
+        lab.exec("busy", "(%s) >/dev/null 2>&1 &".formatted(writer.formatted(BIN)));
+        until("it writes", BOUND, () -> rows("busy") > 0);
+        int before = rows("busy");
+
+        lab.master.run(BOUND, lab.machines.command("instance clone busy copy"));
+
+        assertThat(rows("copy")).isGreaterThanOrEqualTo(before);
+        assertThat(sql("copy", "SELECT count(*) = max(n) FROM t")).isEqualTo("t");
+        until("the original still writes", BOUND, () -> rows("busy") > rows("copy"));
+        deleteWithAllVolumes("busy", "copy");
+    }
+
+    private void deleteWithAllVolumes(String... instances) {
+        Stream.of(instances).forEach(instance -> lab.covey("instance delete %s --yes".formatted(instance)));
         lab.api("volumes")
                 .path("items")
                 .forEach(volume ->
@@ -202,7 +229,7 @@ final class GuestDatabaseTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void oneOptionProtectsAnExistingDatabaseAndOneCommandShutsTheClusterDown() {
         lab.covey("volume create log --size 300M --on one");
         lab.covey("instance create shop --image pg --memory 128M --class singleton --volume log:/wal");

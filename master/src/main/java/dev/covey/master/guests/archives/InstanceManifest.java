@@ -1,6 +1,7 @@
 package dev.covey.master.guests.archives;
 
 import dev.covey.master.guests.instances.WorkerInstanceCheck;
+import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.CommandPreconditions;
@@ -139,6 +140,8 @@ public record InstanceManifest(
         InstanceMigration.requireNone(resources, instance, new TransactionBuilder(resources.view()));
         var source = ArchiveRequest.InstanceSource.newBuilder()
                 .setId(instance.id())
+                .setOwnDiskHasData(
+                        new OwnDiskData(resources, instance).describe().isPresent())
                 .setSparse(FeatureLevel.isKnownToReach(resources.view(), 2));
         List<Disk> disks = new ArrayList<>();
         for (VolumeMount mount : instance.spec().options().volumes()) {

@@ -6,7 +6,6 @@ import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.guests.images.ImageReceiver;
 import dev.covey.master.guests.instances.LastBackup;
-import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
@@ -268,12 +267,6 @@ public final class RepositoryJob implements OperationJob {
         }
         job.log("Saved '%s' as backup %s, with %d KiB of new data."
                 .formatted(instance.name(), backup.getId(), saved.getAddedBytes() >> 10));
-        new OwnDiskData(job.resources(), instance)
-                .describe()
-                .filter(_ -> instance.spec().running())
-                .ifPresent(data ->
-                        job.log("Warning: '%s' was running, so %s is not from one moment. Keep a database in a volume."
-                                .formatted(instance.name(), data)));
         Instant began = job.resources()
                 .require(CoreKinds.OPERATION, job.operation())
                 .meta()
