@@ -171,6 +171,7 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
 
     /** Deletes the backups of some instances that no rule keeps, and their interrupted ones. */
     void retain(RepositoryRequest.Retention rules) throws IOException {
+        unlock(); // a backup that was given up has left its lock
         forget(snapshot -> !isComplete(snapshot)
                 && rules.getInstancesList().contains(snapshot.path("hostname").asString("")));
         List<String> words = new ArrayList<>(List.of(
