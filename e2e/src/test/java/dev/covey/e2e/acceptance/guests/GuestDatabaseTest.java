@@ -243,7 +243,7 @@ final class GuestDatabaseTest {
         awaitProtection("shop", "It starts on its replicas' worker");
         assertThat(lab.covey("pool list")).containsPattern("\\(default\\) +two +[0-9]");
         lab.covey(
-                "instance create archiver --image pg --memory 32M --protect --volume log:/wal -- sh -c 'trap exit TERM; sleep 9999 & wait'");
+                "instance create archiver --image pg --memory 32M --protect --volume log:/wal -- sh -c 'trap exit TERM; busybox sleep 9999 & wait'");
         until(
                 "the container that shares a volume has its own too",
                 BOUND,
