@@ -11,6 +11,7 @@ export default function DetachVolume(props: { item: Volume; onClose(): void }) {
     "detach",
     onClose,
   );
+  const all = [item.instanceName, ...(item.sharedWith ?? [])].join(" and ");
   return (
     <FormDialog
       title={`Detach ${item.name}`}
@@ -22,7 +23,7 @@ export default function DetachVolume(props: { item: Volume; onClose(): void }) {
         The volume keeps its data.{" "}
         {item.path === ""
           ? `Unmount it in ${item.instanceName} first, or recent writes may be lost.`
-          : `Stop ${item.instanceName} first, if it runs.`}
+          : `It is detached from ${all}, which must be stopped.`}
       </p>
     </FormDialog>
   );

@@ -26,7 +26,7 @@ export function VolumeStatus(props: { volume: Volume }) {
 }
 
 export function Attachment(props: { volume: Volume }) {
-  const { instance, instanceName, path } = props.volume;
+  const { instance, instanceName, path, sharedWith } = props.volume;
   // Renaming an instance sends no event about its volumes.
   const name = useItem("instances", instance)?.name ?? instanceName;
   if (instance === "") {
@@ -36,6 +36,7 @@ export function Attachment(props: { volume: Volume }) {
     <div>
       <Link to={`${INSTANCES_PAGE}/${instance}`}>{name}</Link>
       <div className={t["muted"]}>{path === ROOT ? "root disk" : path}</div>
+      {sharedWith ? <div className={t["muted"]}>shared with {sharedWith.join(", ")}</div> : null}
     </div>
   );
 }

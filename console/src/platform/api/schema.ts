@@ -3387,6 +3387,7 @@ export interface Volume {
   instance: string;
   instanceName: string;
   path: string;
+  sharedWith?: string[];
   holdsData: boolean;
   replication: null | Replication;
   snapshots: Snapshot[];

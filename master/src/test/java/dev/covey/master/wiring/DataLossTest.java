@@ -70,7 +70,7 @@ final class DataLossTest {
             POST instances/db:failover | instance failover db | Volume 'stale' continues without its writes since
             PATCH volumes/stale {'maxDataLossMinutes': 90} | volume update stale --max-data-loss 90m --no-wait | since
             PATCH volumes/stale {'replicateEveryMinutes': 60} | volume update stale --every 1h --no-wait | since
-            PATCH instances/db {'node': ''} | instance update db --node= --no-wait | 'db' is deleted, because
+            PATCH instances/db {'node': ''} | instance update db --node= --no-wait | 'db' fails over, because
             PATCH instances/off {'running': true} | instance start off --no-wait | 'off' is deleted, because
             PATCH instances/own {'disposableDisk': true} | instance update own --disposable-disk --no-wait | deleted
             """;

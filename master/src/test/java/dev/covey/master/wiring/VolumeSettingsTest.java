@@ -156,6 +156,28 @@ final class VolumeSettingsTest {
     }
 
     @Test
+    void theOtherContainersOfASharedVolumeAreNamed() {
+        createDatabase("");
+        cluster.volume("own", "w1", "w2", VolumeStatus.State.READY);
+        cluster.instance(
+                "reader",
+                "w1",
+                "'image': 'web', 'volumes': [{'volume': 'log', 'path': '/l'}, {'volume': 'own', 'path': '/o'}]");
+        for (String name : List.of("db", "reader")) {
+            cluster.write("PATCH instances/%s {'running': false}".formatted(name));
+            cluster.seed.status(
+                    GuestKinds.INSTANCE,
+                    cluster.local.get("instances/" + name).path("id").asString(),
+                    new InstanceStatus(InstanceStatus.State.STOPPED, "w1", ""));
+        }
+
+        assertThat(cluster.covey("volume show log").out()).contains("reader at /l, and db");
+        assertThat(cluster.covey("volume show own").out()).contains("reader at /o\n");
+        assertThat(cluster.covey("snapshot rollback db old").err())
+                .contains("all volumes of 'reader'", "'data', 'log', 'own'");
+    }
+
+    @Test
     void theRollbackOfOneVolumeNamesThoseThatKeepNewerData() {
         cluster.volume("data", "w1", "", VolumeStatus.State.READY);
         cluster.write("POST volumes {'name': 'log', 'bytes': 400000000, 'node': 'w1'}");

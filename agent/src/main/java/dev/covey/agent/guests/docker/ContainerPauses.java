@@ -45,7 +45,8 @@ final class ContainerPauses {
                 freeze(freezer);
                 work.run();
                 if (!freezer.isFrozen()) {
-                    throw new IOException("The container was stopped or resumed while it was copied. Try again.");
+                    throw new IOException(
+                            "The container did not stay paused, because it was stopped or Covey stalled.");
                 }
             } finally {
                 freezer.thaw();

@@ -111,7 +111,8 @@ public final class RootCopy implements SnapshotMoment, AutoCloseable {
     /** Completes the file. Throws if the container has started since the beginning. */
     public void finish() throws InstanceException, IOException {
         if (!inspect().at("/State/StartedAt").equals(container.at("/State/StartedAt"))) {
-            throw new InstanceException("The container started while it was copied. Try again, or stop it first.");
+            throw new InstanceException(
+                    "The container started while it was copied. Stop it first if it keeps restarting.");
         }
         if (changes != null) {
             changes.merge(firstPass, changedFiles, file);

@@ -99,12 +99,12 @@ public final class VolumeCommands {
     @Command(
             name = "detach",
             description = {
-                "Detaches a volume from its instance.",
-                "A virtual machine loses it at once, so unmount it there first. A container must be" + " stopped."
+                "Detaches a volume from all of its instances.",
+                "A virtual machine loses it at once, so unmount it there first. A container must be stopped."
             })
     void detach(@Mixin GlobalOptions options, @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
         ApiReply reply = options.client().post(ApiRequests.of(ALL, name) + ":detach", Json.object());
-        options.output().done(reply, "Volume '%s' is detached.".formatted(name));
+        options.output().done(reply, "Volume '%s' is detached from all of its instances.".formatted(name));
     }
 
     @Command(

@@ -83,11 +83,15 @@ public final class InstanceDataLoss {
         if (availability(after, node).isEmpty()) {
             return Optional.of(disk + "is lost with its worker.");
         }
-        return !reasonsToRecreate(old, node, before)
-                        .containsAll(
-                                reasonsToRecreate(after.require(GuestKinds.WORKER_INSTANCE, old.id()), node, after))
-                ? Optional.of(disk + "is deleted, because the instance is created anew on another worker.")
-                : Optional.empty();
+        if (reasonsToRecreate(old, node, before)
+                .containsAll(reasonsToRecreate(after.require(GuestKinds.WORKER_INSTANCE, old.id()), node, after))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                old.spec().options().volumes().isEmpty()
+                        ? disk + "is deleted, because the instance is created anew on another worker."
+                        : "Instance '%s' fails over, because its worker is lost. It keeps its volumes, but neither its other files nor the writes that their replicas lack."
+                                .formatted(old.name()));
     }
 
     /** Returns why the rescheduler moves it without its disk as soon as another worker has room. */

@@ -7,6 +7,7 @@ import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -53,7 +54,7 @@ public record ProtectionView(
         }
         Optional<String> whyWait = exposed.isEmpty()
                 ? whyWait(resources, spec, group, replicas).or(() -> group.whyHeld(instance.id()))
-                : Optional.of("that worker has the only copy of " + String.join(" and ", exposed));
+                : Optional.of("that worker has the only copy of " + String.join(", and of ", exposed));
         return new ProtectionView(
                 whyWait.isEmpty(),
                 whyWait.map(why -> "It waits for its worker, because %s.%s"
@@ -79,8 +80,13 @@ public record ProtectionView(
         if (new OwnDiskData(resources, instance).describe().isPresent()) {
             return " To move its data into its volumes, restart it.";
         }
-        if (!group.members().stream().allMatch(member -> member.spec().options().protect())) {
-            return " Protect the containers that share its volumes too.";
+        for (var other : group.beside(instance.id())) {
+            boolean exposed = new OwnDiskData(resources, other).describe().isPresent();
+            if (exposed || other.spec().kind() != InstanceClass.SINGLETON) {
+                return other.spec().options().protect()
+                        ? " To move that data into volumes, start or restart '%s'.".formatted(other.name())
+                        : " Protect '%s' too.".formatted(other.name());
+            }
         }
         if (volumes.stream()
                 .anyMatch(volume -> !volume.isShared()
@@ -90,10 +96,14 @@ public record ProtectionView(
             return " Covey replicates it as soon as it runs and another worker can take it.";
         }
         return volumes.stream()
-                        .flatMap(volume -> volume.replica(resources.view()).stream())
-                        .anyMatch(replica -> replica.dataFrom().isEmpty())
-                ? " Its first replication is not complete yet."
-                : "";
+                .flatMap(volume -> volume.replica(resources.view()).stream())
+                .filter(replica -> replica.dataFrom().isEmpty())
+                .findFirst()
+                .flatMap(replica -> resources.get(CoreKinds.NODE, replica.node()))
+                .map(node -> node.status().filter(NodeStatus::hasCurrentReports).isPresent()
+                        ? " Its first replication is not complete yet."
+                        : " Its replication waits for worker '%s', which is not responding.".formatted(node.name()))
+                .orElse("");
     }
 
     private static Optional<String> whyWait(

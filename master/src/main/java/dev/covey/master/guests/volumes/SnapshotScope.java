@@ -25,7 +25,6 @@ final class SnapshotScope {
         }
         var instance =
                 resources.find(GuestKinds.WORKER_INSTANCE, asked.instance().get());
-
         List<PlacedVolume> volumes = SharingGroup.of(resources, instance).volumes();
         if (action == VolumeAction.SNAPSHOT) {
             new OwnDiskData(resources, instance)
@@ -67,7 +66,7 @@ final class SnapshotScope {
                         used
                                 ? "Volume '%s' is not in this snapshot, and would keep data from another moment. Detach it first."
                                         .formatted(volume.name())
-                                : "Volume '%s' is a part of this snapshot. Attach it again first."
+                                : "Volume '%s' is a part of this snapshot, but no longer belongs to this instance or to a container that shares a volume with it. Attach all volumes as they were then."
                                         .formatted(volume.name()));
             }
         }

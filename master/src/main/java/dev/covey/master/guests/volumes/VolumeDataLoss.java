@@ -8,6 +8,7 @@ import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.PluralForms;
+import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.guests.GuestKinds;
@@ -37,22 +38,37 @@ public final class VolumeDataLoss {
 
     /** Rolling back one of several volumes is right for a system disk, and wrong for a database and its log. */
     private static String ofRollback(OperationSpec operation, Resources resources) {
-        String id =
-                OperationParameters.of(operation, VolumeAction.Parameters.class).volume();
-        String others = resources
-                .get(GuestKinds.VOLUME, id)
+        VolumeAction.Parameters asked = OperationParameters.of(operation, VolumeAction.Parameters.class);
+        String loss = "Everything that was written to %s since snapshot '%s' is discarded."
+                .formatted(subject(operation), snapshot(operation));
+        if (asked.instance().isPresent()) {
+            return resources
+                    .get(GuestKinds.WORKER_INSTANCE, asked.instance().get())
+                    .map(instance -> SharingGroup.of(resources, instance))
+                    .filter(group -> !group.isAlone())
+                    .map(group -> "%s That includes all volumes of %s, with which it shares data. The volumes are %s."
+                            .formatted(
+                                    loss,
+                                    quoted(group.beside(asked.instance().get()).stream()
+                                            .map(Resource::name)),
+                                    quoted(group.volumes().stream().map(PlacedVolume::name))))
+                    .orElse(loss);
+        }
+        String others = quoted(resources
+                .get(GuestKinds.VOLUME, asked.volume())
                 .flatMap(volume -> SharingGroup.around(resources, PlacedVolume.of(resources, volume)))
                 .stream()
                 .flatMap(group -> group.volumes().stream())
-                .filter(other -> !other.id().equals(id))
-                .map(other -> "'" + other.name() + "'")
-                .collect(Collectors.joining(", "));
-        String loss = "Everything that was written to %s since snapshot '%s' is discarded."
-                .formatted(subject(operation), snapshot(operation));
+                .filter(other -> !other.id().equals(asked.volume()))
+                .map(PlacedVolume::name));
         return others.isEmpty()
                 ? loss
                 : "%s Its instance keeps the newer data of %s, which can corrupt a database that uses both."
                         .formatted(loss, others);
+    }
+
+    private static String quoted(Stream<String> names) {
+        return names.sorted().map("'%s'"::formatted).collect(Collectors.joining(", "));
     }
 
     private static String subject(OperationSpec operation) {

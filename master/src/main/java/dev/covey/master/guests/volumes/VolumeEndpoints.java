@@ -70,7 +70,10 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         "Attaches a volume to an instance.",
                         AttachVolumeRequest.class,
                         write -> new AttachVolume(write.target(), write.body(AttachVolumeRequest.class)))
-                .write("detach", "Detaches a volume from its instance.", write -> new DetachVolume(write.target()))
+                .write(
+                        "detach",
+                        "Detaches a volume from all of its instances.",
+                        write -> new DetachVolume(write.target()))
                 .write(
                         "recover",
                         "Chooses the copy from which a volume continues after a restore of the cluster.",
@@ -84,7 +87,8 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         Column.of("Size", "bytes", ValueFormat.CAPACITY),
                         Column.of("Worker", "status.nodeName"),
                         Column.text("Pool", "{pool}[ ({shared:shared/})]"),
-                        Column.text("Instance", "{instanceName}[ at {path}]").orElse("none"),
+                        Column.text("Instance", "{instanceName}[ at {path}][, and {sharedWith}]")
+                                .orElse("none"),
                         Column.of(
                                         "Replica",
                                         "replication",

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param pool Name of its pool; empty for the worker's data directory.
  * @param instance Id of the instance that it is attached to; empty for none.
  * @param path The mount point in a container, or / for the root disk of a virtual machine.
+ * @param sharedWith Names of the other containers that mount it. Absent if there are none.
  * @param holdsData Whether anything can have been written to it.
  * @param replication Absent unless it is replicated.
  * @param snapshots Oldest first.
@@ -34,6 +35,7 @@ public record VolumeView(
         String instance,
         String instanceName,
         String path,
+        @OmittedIfEmpty Optional<List<String>> sharedWith,
         boolean holdsData,
         Optional<ReplicationView> replication,
         List<SnapshotView> snapshots,
@@ -95,6 +97,10 @@ public record VolumeView(
                 .map(VolumeMount::path)
                 .findFirst()
                 .orElse("");
+        List<String> others = volume.usersBeside(context.resources(), spec.instance()).stream()
+                .map(Resource::name)
+                .sorted()
+                .toList();
         return new VolumeView(
                 ResourceHeader.of(resource),
                 spec.bytes(),
@@ -103,6 +109,7 @@ public record VolumeView(
                 spec.instance(),
                 context.name(GuestKinds.INSTANCE, spec.instance()),
                 path,
+                Optional.of(others).filter(names -> !names.isEmpty()),
                 spec.holdsData(),
                 spec.replication().map(replication -> replication(volume, replication, context)),
                 volume.snapshots().stream()
