@@ -207,8 +207,8 @@ final class GuestDatabaseTest {
         lab.covey("volume create journal --size 300M --on one");
         lab.covey("instance create busy --image pg --memory 128M" + (logInVolume ? " --volume journal:/wal" : ""));
         sql("busy", "CREATE TABLE t (n serial)");
-        String writer = "while %spsql -h /tmp -U postgres -qc 'INSERT INTO t DEFAULT VALUES' -c CHECKPOINT; do :; done";
-        lab.exec("busy", "(%s) >/dev/null 2>&1 &".formatted(writer.formatted(BIN)));
+        String write = BIN + "psql -h /tmp -U postgres -qc 'INSERT INTO t DEFAULT VALUES' -c CHECKPOINT";
+        lab.exec("busy", "(while %s; do :; done) >/dev/null 2>&1 &".formatted(write));
         until("it writes", BOUND, () -> rows("busy") > 0);
         int before = rows("busy");
 
