@@ -9,7 +9,6 @@ final class NfsConformance extends VolumeBackendConformance {
 
     private static final String SERVER = """
             set -e
-            ip link set lo up
             mount -t tmpfs none /var/lib && mkdir -p /var/lib/nfs/v4recovery /run/export /run/nas
             touch /var/lib/nfs/etab /var/lib/nfs/rmtab
             mkfs.xfs -q /dev/vda && mount /dev/vda /run/export && mount -t nfsd none /proc/fs/nfsd

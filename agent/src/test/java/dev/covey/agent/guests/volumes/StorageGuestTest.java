@@ -19,11 +19,12 @@ import org.junit.jupiter.api.Timeout;
 @Tag("integration")
 final class StorageGuestTest {
 
-    /** Skips a suite that erases /dev/vda, unless this class has started it. */
+    /** Skips a suite that erases /dev/vda, unless this class has started it. Turns the guest's loopback on. */
     static void requireGuest() throws IOException {
         Assumptions.assumeTrue(
                 Files.readString(Path.of("/proc/cmdline")).contains("covey_guest="),
                 "runs only inside tools/test/storage-guest");
+        VolumeBackendConformance.PROGRAMS.output("ip", "link", "set", "lo", "up");
     }
 
     @Test

@@ -362,6 +362,11 @@ abstract class VolumeBackendConformance {
         if (VolumeStore.isShared(volume(SIZE))) {
             return;
         }
+        for (String worker : List.of("a", "b")) {
+            new VolumeStore(worker, directory.resolve(worker), PROGRAMS, IdGenerator.secure())
+                    .backend(pool)
+                    .inspect(true);
+        }
         ReplicationFixture workers = new ReplicationFixture(directory, VolumeSpec.MIN_FILE_SYSTEM_BYTES, pool) {};
         VolumeItem volume = workers.volumes().getFirst();
         VolumeMounts mounts = new VolumeMounts(workers.a, PROGRAMS, workers.tasks);
