@@ -388,10 +388,9 @@ abstract class VolumeBackendConformance {
             PROGRAMS.output("umount", container.toString());
             await().atMost(Duration.ofMinutes(1)).until(() -> !workers.a.isOpen(volume));
             workers.replicate(WritePause.NONE);
-            PROGRAMS.output(
-                    "cmp",
-                    workers.a.path(volume).toString(),
-                    workers.b.path(volume).toString());
+            String original = workers.a.path(volume).toString();
+            String replica = workers.b.path(volume).toString();
+            PROGRAMS.forStorage().output("cmp", original, replica);
         } finally {
             PROGRAMS.tryRun("umount", container.toString());
             workers.stop();
