@@ -33,8 +33,8 @@ import tools.jackson.databind.JsonNode;
 final class WorkloadPlansTest {
     /** The one workload of each kind on the worker "w1". */
     private static final List<String> NAMES = List.of(
-            "entry", "chain", "blog", "vm", "cache", "db", "lock", "pinned", "data", "shared", "copied", "vault",
-            "member", "shop");
+            "entry", "chain", "blog", "vm", "cache", "db", "wiki", "lock", "pinned", "data", "shared", "copied",
+            "vault", "member", "shop");
 
     @TempDir
     Path directory;
@@ -53,6 +53,8 @@ final class WorkloadPlansTest {
         cluster.instance("pinned", "w1", "'image': 'web', 'class': 'singleton', 'node': 'w1'");
         cluster.instance("other", "w2", "'image': 'web'");
         cluster.volume("data", "w1", "", VolumeStatus.State.READY);
+        String mount = "'volumes': [{'volume': 'data', 'path': '/p'}]";
+        cluster.instance("wiki", "w1", "'image': 'web', 'class': 'singleton', " + mount);
         cluster.volume("copied", "w2", "w1", VolumeStatus.State.READY);
         cluster.seed
                 .create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("w1")))
@@ -70,6 +72,7 @@ final class WorkloadPlansTest {
                 .ownedBy(new InstanceSpec.MemberOwner(shop.id(), 1), new PublishedPort(30000, 80), "");
         cluster.seed
                 .create("balancer", new LoadBalancerSpec(shop.id(), "w1", listener, List.of(), List.of(), ""))
+                .create("indexer", resources.find(GuestKinds.INSTANCE, "wiki").spec())
                 .create("member", member)
                 .status(GuestKinds.INSTANCE, "member", new InstanceStatus(InstanceStatus.State.RUNNING, "w1", ""));
     }
@@ -109,7 +112,7 @@ final class WorkloadPlansTest {
     void aDrainSucceedsOnlyWhenAllThatCanMoveHasLeft() {
         assertThat(cluster.covey("node drain w1 --yes --no-wait").succeeded())
                 .contains("still has", "'vm'", "'cache'", "'db'", "'lock'", "'member'", "'shop'")
-                .doesNotContain("'blog'", "'pinned'", "'data'");
+                .doesNotContain("'blog'", "'pinned'", "'data'", "'wiki'");
         AtomicLong seconds = new AtomicLong();
         Ended late = cluster.local.covey(
                 () -> cluster.now().plusSeconds(seconds.getAndIncrement()), "node", "drain", "w1", "--timeout=2s");
