@@ -143,6 +143,6 @@ record ElasticWorkloads() implements ProductWorkloads {
 
     private static Stream<Resource<ElasticClusterSpec, ClusterStatus>> inClouds(Resources resources) {
         return resources.list(ElasticKinds.ELASTIC_CLUSTER).stream()
-                .filter(cluster -> cluster.spec().definition().runsInCloud());
+                .filter(cluster -> cluster.spec().definition().shape().inCloud());
     }
 }

@@ -175,36 +175,30 @@ public record ElasticSpec(
         return member.onWorker().map(each -> each.options().hostPorts()).orElse(List.of());
     }
 
-    /** Returns whether the instances are cloud servers rather than containers on workers. */
-    public boolean runsInCloud() {
-        return member.runsInCloud();
-    }
-
-    /** Returns whether load balancers on workers route traffic to the instances. */
-    public boolean usesWorkerBalancers() {
-        return runsApplication() && listener.port() != 0;
-    }
-
-    /** Returns whether the instances run a user's application on workers, with or without a port. */
-    public boolean runsApplication() {
-        return !runsInCloud() && vpn.isEmpty();
-    }
-
-    /** Returns whether it has one instance that keeps its data, and gets each new version in place. */
-    public boolean stateful() {
-        return member.onWorker()
-                .filter(each -> each.kind() == InstanceClass.KEEP)
-                .isPresent();
+    /** Returns what the cluster runs. */
+    public WorkloadShape shape() {
+        if (vpn.isPresent()) {
+            return new WorkloadShape.VpnWorkers(member.runsInCloud());
+        }
+        if (member.runsInCloud()) {
+            return new WorkloadShape.CloudServers();
+        }
+        boolean stateful = member.onWorker().orElseThrow().kind() != InstanceClass.REPLICA;
+        if (jobs.job()) {
+            return new WorkloadShape.Job(stateful);
+        }
+        boolean hasPort = listener.port() != 0;
+        return stateful ? new WorkloadShape.StatefulService(hasPort) : new WorkloadShape.StatelessService(hasPort);
     }
 
     /** Returns the number of instances of a new cluster. */
     public int initialSize() {
-        return jobs.job() ? 0 : scale.minSize();
+        return shape() instanceof WorkloadShape.Job ? 0 : scale.minSize();
     }
 
     /** Returns what the cluster's load balancers, its host ports and its bastion use on workers. */
     Stream<Claim> claims(Claim.Owner owner, boolean hasDomains, ResourceLookup others) {
-        if (!runsApplication()) {
+        if (!(shape() instanceof WorkloadShape.Application)) {
             return Stream.empty();
         }
         SharedPorts shared = listener.sharedPorts(hasDomains);
@@ -214,7 +208,7 @@ public record ElasticSpec(
                 .flatMap(each -> each.identity().map(BastionIdentity::port).stream())
                 .map(port -> owner.part("the bastion of").port("", port, ClaimUse.INSTANCE));
         Stream<Claim> direct = Stream.concat(ssh, hostPortClaims(owner, others));
-        if (!usesWorkerBalancers()) {
+        if (!shape().hasWorkerBalancers()) {
             return direct;
         }
         return Stream.of(

@@ -148,7 +148,9 @@ public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstance
     /** Returns whether this is the member of a stateful elastic cluster, which stays with its data in every version. */
     default boolean updatesInPlace() {
         return owner().filter(Owner::isMember).isPresent()
-                && onWorker().filter(each -> each.kind() == InstanceClass.KEEP).isPresent();
+                && onWorker()
+                        .filter(each -> each.kind() != InstanceClass.REPLICA)
+                        .isPresent();
     }
 
     /** Returns whether its disk matters to a user. An elastic cluster deletes all others whenever it needs to. */

@@ -6,6 +6,7 @@ import dev.covey.model.Key;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +30,11 @@ public record ElasticServiceNames() implements ServiceNames {
     public List<NamedService> below(String domain, Resources resources) {
         return resources.list(CoreKinds.CLUSTER).stream()
                 .filter(cluster -> ElasticSpec.of(cluster.spec())
-                        .filter(spec -> !spec.runsInCloud()
-                                && (spec.usesWorkerBalancers() || spec.vpn().isPresent()))
+                        .filter(spec -> switch (spec.shape()) {
+                            case WorkloadShape.Application application -> application.hasWorkerBalancers();
+                            case WorkloadShape.VpnWorkers workers -> !workers.inCloud();
+                            case WorkloadShape.CloudServers _ -> false;
+                        })
                         .isPresent())
                 .<NamedService>map(cluster -> new Service(cluster.id(), ElasticNames.label(cluster, domain), resources))
                 .filter(service -> service.label().matches(ElasticSpec.LABEL))

@@ -9,6 +9,7 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.PublishedPort;
@@ -35,7 +36,7 @@ public record MemberPortPlanner(Resources resources) {
         Map<String, List<String>> proxies = new TreeMap<>();
         for (Resource<ClusterSpec, ClusterStatus> cluster : resources.list(CoreKinds.CLUSTER)) {
             ElasticSpec.of(cluster.spec())
-                    .filter(ElasticSpec::runsApplication)
+                    .filter(each -> each.shape() instanceof WorkloadShape.Application)
                     .ifPresent(spec ->
                             proxies.put(cluster.id(), spec.listener().clients().trustedProxies()));
         }

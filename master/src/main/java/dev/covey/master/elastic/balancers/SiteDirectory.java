@@ -141,7 +141,7 @@ public record SiteDirectory(Resources resources) {
 
     private static boolean isOnHttpPort(Resource<ClusterSpec, ClusterStatus> cluster) {
         return ElasticSpec.of(cluster.spec())
-                .filter(ElasticSpec::usesWorkerBalancers)
+                .filter(each -> each.shape().hasWorkerBalancers())
                 .filter(spec -> spec.listener().sharedPorts(false).http())
                 .isPresent();
     }

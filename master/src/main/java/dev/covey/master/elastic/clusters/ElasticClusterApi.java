@@ -161,7 +161,7 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
                 .refersTo(
                         GuestKinds.IMAGE,
                         spec -> ElasticSpec.of(spec)
-                                .filter(elastic -> !elastic.runsInCloud())
+                                .filter(elastic -> !elastic.shape().inCloud())
                                 .flatMap(ElasticSpec::bastion)
                                 .map(ElasticSpec.Bastion::image)
                                 .orElse(""));

@@ -28,6 +28,7 @@ import dev.covey.model.elastic.CloudSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.storage.ImageReference;
@@ -155,12 +156,12 @@ public final class ElasticClusterHandler {
         Optional<ElasticSpec> before =
                 ElasticSpec.of(resources.require(CoreKinds.CLUSTER, cluster).spec());
         requireAdminForVpn(call, before);
-        String provider = before.filter(ElasticSpec::runsInCloud).isPresent() ? OPENSTACK : WORKERS;
+        String provider = before.filter(spec -> spec.shape().inCloud()).isPresent() ? OPENSTACK : WORKERS;
         FieldChecks.require(
                 body.provider().orElse(provider).equals(provider),
                 "provider",
                 "cannot be changed. Create another cluster instead.");
-        before.filter(ElasticSpec::runsInCloud)
+        before.filter(spec -> spec.shape().inCloud())
                 .filter(_ -> CLOUD_RESOURCE_FIELDS.stream().anyMatch(form::has))
                 .map(elastic -> elastic.member().setting().cloud())
                 .ifPresent(cloud -> check(resources.require(ElasticKinds.CLOUD, cloud), form));
@@ -232,18 +233,21 @@ public final class ElasticClusterHandler {
                 .forEach(removes::add);
         removes.addAll(new SiteDirectory(executor.reader().local()).domainsOf(cluster.id()));
         ElasticSpec elastic = ElasticSpec.of(cluster.spec()).orElseThrow();
-        String listenerSummary = elastic.runsInCloud()
-                ? "Its cloud stack is deleted, including its address and DNS name."
-                : elastic.usesWorkerBalancers()
+        String listenerSummary = switch (elastic.shape()) {
+            case WorkloadShape.Application application ->
+                application.hasWorkerBalancers()
                         ? "Port %d and its domains no longer lead to it on the workers that load-balance it."
                                 .formatted(elastic.listener().port())
-                        : elastic.runsApplication()
-                                ? "Its volumes are kept."
-                                : "Users are served by the other workers of its route.";
+                        : "Its volumes are kept.";
+            case WorkloadShape.VpnWorkers workers
+            when !workers.inCloud() -> "Users are served by the other workers of its route.";
+            case WorkloadShape.CloudServers _, WorkloadShape.VpnWorkers _ ->
+                "Its cloud stack is deleted, including its address and DNS name.";
+        };
         return PlanView.deletion(
                 removes,
                 List.of(
-                        elastic.usesWorkerBalancers()
+                        elastic.shape().hasWorkerBalancers()
                                 ? "Its instances finish their requests, then they are stopped and their disks are deleted."
                                 : "Its instances are stopped and their disks are deleted.",
                         listenerSummary));

@@ -27,6 +27,7 @@ import dev.covey.model.elastic.JobPolicy;
 import dev.covey.model.elastic.LifecyclePolicy;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.HealthCommand;
@@ -173,7 +174,7 @@ public record ElasticView(
         Optional<FlavorSpec> size =
                 spec.member().onWorker().flatMap(member -> member.options().size());
         return new ElasticView(
-                spec.runsInCloud() ? Provider.OPENSTACK : Provider.WORKERS,
+                spec.shape().inCloud() ? Provider.OPENSTACK : Provider.WORKERS,
                 cloud,
                 context.name(ElasticKinds.CLOUD, cloud),
                 LaunchFields.of(spec.member(), context),
@@ -194,7 +195,7 @@ public record ElasticView(
                 settings.template().health(),
                 GuestView.MountView.of(spec.member(), context.resources()),
                 spec.hostPorts(),
-                spec.stateful(),
+                spec.shape().keepsData(),
                 settings.template().together(),
                 spec.aliases(),
                 JobRun.list(context.resources().view(), id),
@@ -207,7 +208,7 @@ public record ElasticView(
                         .map(_ -> spec.rollout()),
                 settings.rebalance(),
                 settings.dnsName(),
-                spec.usesWorkerBalancers()
+                spec.shape().hasWorkerBalancers()
                         ? ElasticNames.published(context.resources(), id).orElse("")
                         : stack.domain(),
                 HeldStack.of(context.resources().view(), id).map(held -> new StackState(held.name(), stack.stack())),
@@ -331,7 +332,7 @@ public record ElasticView(
                         view.why()));
             }
         }
-        if (spec.runsInCloud() && spec.vpn().isEmpty()) {
+        if (spec.shape() instanceof WorkloadShape.CloudServers) {
             String cloud = spec.member().setting().cloud();
             balancers.add(new BalancerState(
                     stack.stack(),

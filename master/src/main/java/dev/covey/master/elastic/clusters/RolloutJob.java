@@ -21,6 +21,7 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.LifecyclePolicy;
 import dev.covey.model.elastic.RolloutPolicy;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.SecretBinding;
@@ -95,8 +96,13 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
                 logFailure(context, failure.get(), version, ofRelease);
                 // A job has no instance that could become healthy again.
                 boolean returns = spec.version() < version
-                        && !spec.jobs().job()
-                        && (spec.stateful() || hadOtherPort(resources, id, spec, version));
+                        && switch (spec.shape()) {
+                            case WorkloadShape.Job _ -> false;
+                            case WorkloadShape.StatefulService _ -> true;
+                            case WorkloadShape.StatelessService _,
+                                    WorkloadShape.CloudServers _,
+                                    WorkloadShape.VpnWorkers _ -> hadOtherPort(resources, id, spec, version);
+                        };
                 throw failed(
                         ofRelease ? "release_failed" : "rollout_given_up",
                         failure.get().message() + (returns ? awaitPreviousVersion(context, id, spec) : ""));
@@ -110,7 +116,8 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
             }
             if (end.isPresent()) {
                 return end.get()
-                        + (spec.usesWorkerBalancers() && state.orElseThrow().hasProven(version)
+                        + (spec.shape().hasWorkerBalancers()
+                                        && state.orElseThrow().hasProven(version)
                                 ? awaitBalancers(context, id)
                                 : "");
             }
@@ -201,7 +208,7 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
         while (true) {
             ElasticState state = ElasticState.of(context.resources().view(), cluster)
                     .orElseThrow(() -> failed("not_found", "The cluster has been deleted."));
-            boolean listens = !spec.usesWorkerBalancers()
+            boolean listens = !spec.shape().hasWorkerBalancers()
                     || context.resources().list(ElasticKinds.LOAD_BALANCER).stream()
                             .map(Resource::spec)
                             .anyMatch(each -> each.cluster().equals(cluster)
@@ -232,7 +239,7 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duratio
         }
         if (state.hasProven(version)) {
             return Optional.of(
-                    spec.jobs().job()
+                    spec.shape() instanceof WorkloadShape.Job
                             ? "The job is ready to run"
                             : ElasticStatusBuilder.instancesAre(state.healthy()) + " healthy");
         }

@@ -12,6 +12,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -46,7 +47,7 @@ public record StartRun(String cluster, List<String> command) implements Command 
         Resources resources = context.resources();
         var found = resources.require(CoreKinds.CLUSTER, cluster);
         ElasticSpec spec = ElasticSpec.of(found.spec()).orElseThrow();
-        if (!spec.runsApplication()
+        if (!(spec.shape() instanceof WorkloadShape.Application)
                 || InstanceShape.isMachine(resources, spec.member().onWorker().orElseThrow())) {
             throw CommandPreconditions.conflict(
                     "not_on_workers",
@@ -54,7 +55,9 @@ public record StartRun(String cluster, List<String> command) implements Command 
         }
         // A second copy of a database would open the files of the first.
         FieldChecks.require(
-                spec.jobs().job() || !command.isEmpty(), "command", "is required unless the cluster is a job.");
+                spec.shape() instanceof WorkloadShape.Job || !command.isEmpty(),
+                "command",
+                "is required unless the cluster is a job.");
         JobRuns runs = new JobRuns(found, resources, context.now());
         if (runs.running().size() >= MAX_RUNNING) {
             throw CommandPreconditions.conflict(

@@ -38,7 +38,7 @@ public final class StatefulClusters {
         return resources
                 .get(CoreKinds.CLUSTER, cluster)
                 .flatMap(found -> ElasticSpec.of(found.spec()))
-                .filter(ElasticSpec::stateful)
+                .filter(spec -> spec.shape().keepsData())
                 .isPresent();
     }
 
@@ -47,7 +47,7 @@ public final class StatefulClusters {
      * deleted.
      */
     static void check(Resources resources, String cluster, ElasticSpec spec, TransactionBuilder builder) {
-        if (!spec.stateful()) {
+        if (!spec.shape().keepsData()) {
             requireNoMigration(resources, cluster, builder);
             return;
         }

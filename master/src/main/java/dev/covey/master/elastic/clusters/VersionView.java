@@ -42,7 +42,8 @@ public record VersionView(
 
     static VersionView of(ClusterVersion version, ElasticSpec spec, Resources resources) {
         String id = version.member().image();
-        var image = resources.get(GuestKinds.IMAGE, id).filter(_ -> !spec.runsInCloud());
+        var image =
+                resources.get(GuestKinds.IMAGE, id).filter(_ -> !spec.shape().inCloud());
         return new VersionView(
                 version.number(),
                 version.createdAt(),
@@ -51,7 +52,7 @@ public record VersionView(
                                 .pulled()
                                 .map(PulledImage::reference)
                                 .orElse(found.name()))
-                        .orElse(spec.runsInCloud() ? id : ""),
+                        .orElse(spec.shape().inCloud() ? id : ""),
                 image.map(found -> found.spec().digest()).orElse(""),
                 version.changes(),
                 version.rollbackTo(),

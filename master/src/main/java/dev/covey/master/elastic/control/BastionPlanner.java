@@ -45,7 +45,7 @@ record BastionPlanner(
     /** Deletes a bastion that is outdated or on a drained worker; the next pass makes another. */
     void reconcile(TransactionBuilder builder) {
         ElasticSpec spec = ElasticSpec.of(cluster.spec()).orElseThrow();
-        Optional<Bastion> wanted = spec.bastion().filter(_ -> !spec.runsInCloud());
+        Optional<Bastion> wanted = spec.bastion().filter(_ -> !spec.shape().inCloud());
         if (wanted.filter(bastion -> bastion.identity().isEmpty()).isPresent()) {
             return; // an earlier build has stored it, and its next update gives it an identity
         }

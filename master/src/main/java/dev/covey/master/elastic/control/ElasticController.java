@@ -139,7 +139,7 @@ public final class ElasticController implements Controller {
                     .orElseGet(() -> deleteOwned(key, all, context));
         }
         if (all.members().isEmpty()
-                && ElasticSpec.of(cluster.get().spec()).orElseThrow().stateful()) {
+                && ElasticSpec.of(cluster.get().spec()).orElseThrow().shape().keepsData()) {
             // Its member may be unreadable, and a second one must not start on the same data.
             var _ = resources.complete().list(GuestKinds.INSTANCE);
         }

@@ -31,6 +31,7 @@ import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -169,7 +170,7 @@ final class ElasticReconciler {
         Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
         Set<String> outOfService = new HashSet<>(leaving.keySet());
         outOfService.addAll(drains.state().suspended().keySet());
-        boolean reached = !spec.runsApplication()
+        boolean reached = !(spec.shape() instanceof WorkloadShape.Application)
                 || new LoadBalancerPlanner(cluster, resources, all, context, builder)
                         .reconcile(
                                 BackendItems.withHealthHost(resources, cluster.id(), spec.listener()),
@@ -208,20 +209,26 @@ final class ElasticReconciler {
 
     /** An update in place has no old instance whose removal would wait for {@code minReady}. */
     private boolean isSteady(List<ElasticMember> members) {
-        Duration ready = Duration.ofSeconds(
-                spec.stateful() && before.proven().isPresent() ? spec.rollout().minReady() : 0);
-        return !spec.runsApplication()
-                || spec.jobs().job()
-                || members.stream()
-                        .anyMatch(member -> member.version() == spec.version()
-                                && member.seen().isSteady(context.time())
-                                && member.hasBeen(ElasticState.Presence.HEALTHY, ready, context.time()));
+        return switch (spec.shape()) {
+            case WorkloadShape.StatelessService _ -> hasSteady(members, 0);
+            case WorkloadShape.StatefulService _ ->
+                hasSteady(members, before.proven().isPresent() ? spec.rollout().minReady() : 0);
+            case WorkloadShape.Job _, WorkloadShape.CloudServers _, WorkloadShape.VpnWorkers _ -> true;
+        };
+    }
+
+    private boolean hasSteady(List<ElasticMember> members, int readySeconds) {
+        return members.stream()
+                .anyMatch(member -> member.version() == spec.version()
+                        && member.seen().isSteady(context.time())
+                        && member.hasBeen(
+                                ElasticState.Presence.HEALTHY, Duration.ofSeconds(readySeconds), context.time()));
     }
 
     /** Adds what the cluster is waiting for: the release command, or the deadline of an instance. */
     private ClusterStatus explained(ClusterStatus status, Optional<String> release, List<ElasticMember> members) {
         Optional<String> deadline = members.stream()
-                .filter(m -> !spec.stateful()
+                .filter(m -> !(spec.shape() instanceof WorkloadShape.StatefulService)
                         && m.stays()
                         && m.hasBeen(ElasticState.Presence.SILENT, NOTICE_AFTER, context.time()))
                 .findFirst()
@@ -264,7 +271,8 @@ final class ElasticReconciler {
     private ElasticSpec.ListenerSpec listenerOf(Version version) {
         ElasticSpec.ListenerSpec listener = spec.listener();
         Optional<ClusterVersion> kept = versions.find(version.number())
-                .filter(each -> spec.runsApplication() && (listener.port() == 0 || canMoveBack(each.port())));
+                .filter(each -> spec.shape() instanceof WorkloadShape.Application
+                        && (listener.port() == 0 || canMoveBack(each.port())));
         if (kept.isPresent()) {
             return listener.withPort(kept.get().port())
                     .withInstancePort(kept.get().instancePort());
@@ -287,7 +295,7 @@ final class ElasticReconciler {
     /** Returns the port that a version's instances listen on. In a cloud, all versions have the same. */
     private int instancePort(Version version) {
         return versions.find(version.number())
-                .filter(_ -> spec.usesWorkerBalancers())
+                .filter(_ -> spec.shape().hasWorkerBalancers())
                 .map(ClusterVersion::instancePort)
                 .orElse(spec.listener().instancePort());
     }
@@ -310,7 +318,7 @@ final class ElasticReconciler {
     }
 
     private ElasticState.Decision size(List<ElasticMember> members) {
-        if (spec.jobs().job()) {
+        if (spec.shape() instanceof WorkloadShape.Job) {
             return new ElasticState.Decision(context.time(), 0, 0, "");
         }
         ScalingPolicy policy = spec.scale().at(context.time());
@@ -335,7 +343,7 @@ final class ElasticReconciler {
 
     /** Returns whether the instances are cloud servers that report their own metrics as workers. */
     private boolean isNode() {
-        return spec.runsInCloud() && spec.vpn().isPresent();
+        return spec.shape() instanceof WorkloadShape.VpnWorkers workers && workers.inCloud();
     }
 
     /** Returns the sources of an instance's metrics: its worker, its load balancers or the cloud. */
@@ -343,7 +351,7 @@ final class ElasticReconciler {
         if (isNode()) {
             return ElasticWorkerSetup.node(resources, member.id()).map(Resource::id).stream();
         }
-        if (spec.runsInCloud()) {
+        if (spec.shape().inCloud()) {
             return Stream.of(cluster.id());
         }
         return spec.scale().metric() == ScalingPolicy.Metric.CPU
@@ -373,11 +381,11 @@ final class ElasticReconciler {
             String id = context.id(cluster.id() + " " + number);
             var owner = new InstanceSpec.MemberOwner(cluster.id(), wanted.number());
             String address = addresses.map(a -> a.next(id)).orElse("");
-            InstanceSpec instance = spec.runsApplication() && instancePort(wanted) == 0
+            InstanceSpec instance = spec.shape() instanceof WorkloadShape.Application && instancePort(wanted) == 0
                     ? wanted.member().onWorker().orElseThrow().ownedBy(owner, List.of(), address)
                     : wanted.member()
                             .ownedBy(owner, port(ports, id, instancePort(wanted)), address)
-                            .running(spec.vpn().isEmpty());
+                            .running(!(spec.shape() instanceof WorkloadShape.VpnWorkers));
             builder.create(ResourceMeta.first(id, base + "-" + number, context.time()), instance);
         }
         return number;
@@ -395,12 +403,14 @@ final class ElasticReconciler {
 
     /** Servers in a cloud have addresses of their own, and need no port of a worker. */
     private PublishedPort port(NodePortAllocator ports, String id, int inside) {
-        if (spec.vpn().isPresent()) {
-            int own = spec.runsInCloud() ? ElasticWorkerSetup.PORT : ports.next(id);
-            return new PublishedPort(own, own);
-        }
-
-        return new PublishedPort(spec.runsInCloud() ? inside : ports.next(id), inside);
+        return switch (spec.shape()) {
+            case WorkloadShape.Application _ -> new PublishedPort(ports.next(id), inside);
+            case WorkloadShape.CloudServers _ -> new PublishedPort(inside, inside);
+            case WorkloadShape.VpnWorkers workers -> {
+                int own = workers.inCloud() ? ElasticWorkerSetup.PORT : ports.next(id);
+                yield new PublishedPort(own, own);
+            }
+        };
     }
 
     private Map<String, Instant> leaving(List<ElasticMember> members, Set<String> from, Set<String> removed) {
@@ -444,7 +454,8 @@ final class ElasticReconciler {
             event(Severity.NOTICE, "rollout_done", "All instances of '%s' are updated.".formatted(cluster.name()));
         }
         boolean bad = after.status().state() == ClusterStatus.State.DEGRADED;
-        if (!spec.jobs().job() && bad != (before.status().state() == ClusterStatus.State.DEGRADED)) {
+        if (!(spec.shape() instanceof WorkloadShape.Job)
+                && bad != (before.status().state() == ClusterStatus.State.DEGRADED)) {
             event(
                     bad ? Severity.WARNING : Severity.NOTICE,
                     "cluster_state",

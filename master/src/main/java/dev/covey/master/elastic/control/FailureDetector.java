@@ -59,7 +59,7 @@ record FailureDetector(ElasticSpec spec, ElasticState state, Resources resources
                                         cause,
                                         resources.require(GuestKinds.INSTANCE, member.id())),
                                 member.id(),
-                                spec.runsInCloud() ? "" : member.worker())))
+                                spec.shape().inCloud() ? "" : member.worker())))
                 .findFirst();
     }
 

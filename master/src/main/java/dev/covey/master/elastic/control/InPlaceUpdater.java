@@ -9,6 +9,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.RolloutPolicy;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -65,7 +66,9 @@ record InPlaceUpdater(ElasticSpec spec, ElasticState state, ElasticController.Ow
     /** Until the release command has succeeded, the previous version says whether the cluster is stateful. */
     private Optional<Resource<InstanceSpec, InstanceStatus>> member() {
         return all.members().stream()
-                .filter(each -> each.spec().updatesInPlace() && (spec.stateful() || ReleasePlanner.blocks(spec, state)))
+                .filter(each -> each.spec().updatesInPlace()
+                        && (spec.shape() instanceof WorkloadShape.StatefulService
+                                || ReleasePlanner.blocks(spec, state)))
                 .findFirst();
     }
 
@@ -102,7 +105,7 @@ record InPlaceUpdater(ElasticSpec spec, ElasticState state, ElasticController.Ow
         if (address.isEmpty() && !network.isEmpty()) {
             address = IpAddressAllocator.of(resources, network).next(member.id());
         }
-        List<PublishedPort> ports = spec.usesWorkerBalancers()
+        List<PublishedPort> ports = spec.shape().hasWorkerBalancers()
                 ? List.of(new PublishedPort(
                         old.ports().isEmpty()
                                 ? new NodePortAllocator(resources).next(member.id())

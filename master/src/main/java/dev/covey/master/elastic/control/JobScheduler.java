@@ -8,6 +8,7 @@ import dev.covey.master.guests.groups.JobRun.RunTrigger;
 import dev.covey.model.ShellWords;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.ZoneId;
@@ -78,7 +79,7 @@ record JobScheduler(JobRuns runs, ReconcileContext context, TransactionBuilder b
     }
 
     private boolean isOwn(JobRun run) {
-        return runs.spec().jobs().job() && run.command().isEmpty();
+        return runs.spec().shape() instanceof WorkloadShape.Job && run.command().isEmpty();
     }
 
     private void event(EventSpec.Severity severity, String reason, String text) {

@@ -14,6 +14,7 @@ import dev.covey.model.elastic.ElasticSpec.ListenerSpec;
 import dev.covey.model.elastic.LoadBalancerSpec;
 import dev.covey.model.elastic.LoadBalancerSpec.Member;
 import dev.covey.model.elastic.LoadBalancerSpec.ServedDomain;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.net.HostPort;
@@ -55,7 +56,8 @@ record LoadBalancerPlanner(
         Function<String, LoadBalancerSpec> on = node -> new LoadBalancerSpec(
                         cluster.id(), node, spec, members(node, leaving, gone), served, account)
                 .withSite(site)
-                .withHoldsRequests(ElasticSpec.of(cluster.spec()).orElseThrow().stateful());
+                .withHoldsRequests(
+                        ElasticSpec.of(cluster.spec()).orElseThrow().shape() instanceof WorkloadShape.StatefulService);
         return new BalancerReplicas(resources, situation, builder)
                 .reconcile(cluster.id(), cluster.name(), all.balancers(), on);
     }

@@ -7,6 +7,7 @@ import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.MemberRequest;
@@ -84,7 +85,8 @@ final class MemberDrainer {
             } else if (snapshots.contains(member.id()) && isLast(member)) {
                 // A pause only delays its requests, whereas a drain would refuse them.
                 ready.add(member.id());
-            } else if (spec.runsApplication() && (snapshots.contains(member.id()) || !instance.running())) {
+            } else if (spec.shape() instanceof WorkloadShape.Application
+                    && (snapshots.contains(member.id()) || !instance.running())) {
                 suspend(member);
             }
         }
@@ -109,7 +111,7 @@ final class MemberDrainer {
         boolean deletes = request.action() == MemberAction.DELETE;
         boolean mayWait = isLast(member)
                 && now.isBefore(request.at().plus(spec.lifecycle().timeout(true)));
-        if (deletes && mayWait && !spec.stateful()) {
+        if (deletes && mayWait && !(spec.shape() instanceof WorkloadShape.StatefulService)) {
             replaceFirst.add(member.id());
         } else if (deletes) {
             leave.add(member.id());
@@ -125,7 +127,8 @@ final class MemberDrainer {
         suspended.put(member.id(), since);
         serving.remove(member.id());
         // The load balancers of a stateful cluster hold new requests only once the member has stopped.
-        if (spec.stateful() || member.isDrained(since, spec.listener().drainTimeout(), now)) {
+        if (spec.shape() instanceof WorkloadShape.StatefulService
+                || member.isDrained(since, spec.listener().drainTimeout(), now)) {
             ready.add(member.id());
         }
     }

@@ -12,6 +12,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.RolloutPolicy;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +60,7 @@ final class SpreadRebalancer {
 
     /** Continues, abandons or starts a move in a cluster that should have {@code size} instances. */
     Result next(SpreadState before, int size) {
-        if (spec.runsInCloud()) {
+        if (spec.shape().inCloud()) {
             return new Result(SpreadState.NONE, Optional.empty());
         }
         WorkerInventory workers = new WorkerInventory(resources, _ -> false);
@@ -104,7 +105,7 @@ final class SpreadRebalancer {
     }
 
     private boolean isEnabled() {
-        return spec.rebalance() && spec.vpn().isEmpty();
+        return spec.rebalance() && !(spec.shape() instanceof WorkloadShape.VpnWorkers);
     }
 
     private boolean isReplacing() {
@@ -187,7 +188,7 @@ final class SpreadRebalancer {
     }
 
     private String remedy(boolean possible) {
-        if (spec.vpn().isPresent()) {
+        if (spec.shape() instanceof WorkloadShape.VpnWorkers) {
             return "VPN instances are not moved, because that would disconnect users.";
         }
         if (!isEnabled()) {

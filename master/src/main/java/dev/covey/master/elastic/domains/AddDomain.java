@@ -23,6 +23,7 @@ import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.elastic.DomainSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -108,7 +109,7 @@ record AddDomain(
     private DomainSpec ofCluster(Resources resources, Instant now) {
         var owner = resources.find(CoreKinds.CLUSTER, cluster);
         if (ElasticSpec.of(owner.spec())
-                .filter(spec -> spec.runsInCloud() && spec.vpn().isEmpty())
+                .filter(spec -> spec.shape() instanceof WorkloadShape.CloudServers)
                 .isPresent()) {
             throw CommandPreconditions.conflict(
                     "not_on_workers",
@@ -117,7 +118,7 @@ record AddDomain(
                             + " and end TLS in the servers, or run the cluster on workers.");
         }
         ElasticSpec elastic = ElasticSpec.of(owner.spec())
-                .filter(ElasticSpec::usesWorkerBalancers)
+                .filter(each -> each.shape().hasWorkerBalancers())
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "not_on_workers", "Only an elastic cluster with load balancers can have domains."));
         FieldChecks.require(request.port().orElse(0) == 0, "port", "is only for an instance. A cluster has its own.");

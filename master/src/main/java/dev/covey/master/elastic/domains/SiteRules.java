@@ -14,6 +14,7 @@ import dev.covey.model.claims.SharedPorts;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Set;
@@ -29,9 +30,9 @@ public record SiteRules(Resources resources) {
      * @param addsDomain whether it is about to get a domain
      */
     public void check(String cluster, ElasticSpec spec, boolean addsDomain) {
-        if (!spec.usesWorkerBalancers()) {
+        if (!spec.shape().hasWorkerBalancers()) {
             FieldChecks.require(
-                    !spec.runsApplication()
+                    !(spec.shape() instanceof WorkloadShape.Application)
                             || new SiteDirectory(resources).domainsOf(cluster).isEmpty(),
                     "port",
                     "is required while the cluster has domains. Delete them first.");

@@ -16,6 +16,7 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ElasticSpec.ListenerSpec.Protocol;
 import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -94,7 +95,7 @@ public final class StackEffectHandler {
         ScalingPolicy policy = cluster.scale();
         return policy.metric() == ScalingPolicy.Metric.CPU
                 && policy.minSize() < policy.maxSize()
-                && cluster.vpn().isEmpty();
+                && cluster.shape() instanceof WorkloadShape.CloudServers;
     }
 
     private static Set<String> serving(ObservedStack stack) {
@@ -152,8 +153,10 @@ public final class StackEffectHandler {
                 cloud.publicNetwork(),
                 cloud.dnsZone(),
                 cluster.labelIn(cloud.dnsZone()).orElse(""),
-                cluster.vpn().isPresent() ? 0 : listenerSpec.port(),
-                cluster.vpn().isPresent() ? ElasticWorkerSetup.PORT : listenerSpec.instancePort(),
+                cluster.shape() instanceof WorkloadShape.VpnWorkers ? 0 : listenerSpec.port(),
+                cluster.shape() instanceof WorkloadShape.VpnWorkers
+                        ? ElasticWorkerSetup.PORT
+                        : listenerSpec.instancePort(),
                 listenerSpec.protocol() == Protocol.HTTP,
                 listenerSpec.healthPath());
     }

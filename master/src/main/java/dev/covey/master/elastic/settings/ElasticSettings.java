@@ -19,6 +19,7 @@ import dev.covey.model.elastic.JobPolicy;
 import dev.covey.model.elastic.LifecyclePolicy;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
@@ -233,7 +234,8 @@ public record ElasticSettings(
 
     private void checkShape(Optional<ElasticSpec> before) {
         FieldChecks.require(
-                before.map(old -> old.jobs().job() == jobs.job()).orElse(true),
+                before.map(old -> (old.shape() instanceof WorkloadShape.Job) == jobs.job())
+                        .orElse(true),
                 "job",
                 "cannot be changed, and only a job has a schedule. Create another cluster instead.");
         FieldChecks.require(
@@ -261,7 +263,8 @@ public record ElasticSettings(
     /** A container publishes its port when it is created. */
     private boolean needsNewInstances(ElasticSpec old, InstanceSpec member) {
         return !old.member().equals(member)
-                || (old.runsApplication() && old.listener().instancePort() != listener.instancePort());
+                || (old.shape() instanceof WorkloadShape.Application
+                        && old.listener().instancePort() != listener.instancePort());
     }
 
     boolean servesVpn() {

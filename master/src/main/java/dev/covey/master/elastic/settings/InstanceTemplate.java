@@ -18,6 +18,7 @@ import dev.covey.model.ValueFormat;
 import dev.covey.model.elastic.CloudSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.CloudServerSpec;
 import dev.covey.model.guests.ContainerPrivileges;
 import dev.covey.model.guests.FlavorSpec;
@@ -110,7 +111,7 @@ public record InstanceTemplate(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                spec.vpn().isPresent() ? launch.withCommand(List.of()) : launch,
+                spec.shape() instanceof WorkloadShape.VpnWorkers ? launch.withCommand(List.of()) : launch,
                 member.onWorker().map(each -> each.placement().zone()).orElse(""),
                 member.onWorker().map(each -> each.options().shutdownSeconds()).orElse(SHUTDOWN_SECONDS),
                 member.onWorker().stream()
@@ -119,7 +120,7 @@ public record InstanceTemplate(
                                 mount.volume(), Optional.of(mount.path()), Optional.of(mount.readOnly())))
                         .toList(),
                 spec.hostPorts(),
-                spec.stateful(),
+                spec.shape().keepsData(),
                 member.onWorker().map(each -> each.placement().together()).orElse(""),
                 member.setting().health());
     }

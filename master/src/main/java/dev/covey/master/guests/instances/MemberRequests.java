@@ -7,6 +7,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.MemberRequest;
@@ -35,12 +36,16 @@ public final class MemberRequests {
      * while.
      */
     public static boolean isBalanced(Resources resources, InstanceSpec instance) {
-        return cluster(resources, instance).filter(ElasticSpec::runsApplication).isPresent();
+        return cluster(resources, instance)
+                .filter(each -> each.shape() instanceof WorkloadShape.Application)
+                .isPresent();
     }
 
     /** Returns whether an instance joins this cluster as a worker. */
     static boolean isNode(Resources resources, InstanceSpec instance) {
-        return cluster(resources, instance).flatMap(ElasticSpec::vpn).isPresent();
+        return cluster(resources, instance)
+                .filter(spec -> spec.shape() instanceof WorkloadShape.VpnWorkers)
+                .isPresent();
     }
 
     /** Refuses to change or enter an instance that is a node, unless the actor has the role admin. */

@@ -8,6 +8,7 @@ import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.Resource;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -80,8 +81,8 @@ public record SnapshotJob(ImageReceiver receiver, Consumer<Duration> pause) impl
     /** A snapshot pauses the instance. An elastic cluster keeps it out of service while this operation runs. */
     private void awaitDrain(JobContext context, Resource<InstanceSpec, InstanceStatus> instance)
             throws InterruptedException {
-        Optional<ElasticSpec> cluster =
-                MemberRequests.cluster(context.resources(), instance.spec()).filter(ElasticSpec::runsApplication);
+        Optional<ElasticSpec> cluster = MemberRequests.cluster(context.resources(), instance.spec())
+                .filter(each -> each.shape() instanceof WorkloadShape.Application);
         if (cluster.isEmpty()) {
             return;
         }
