@@ -15,6 +15,11 @@ import { plural, who } from "~/platform/util/words";
 import styles from "./Elastic.module.css";
 import type { ElasticCluster } from "./elastic";
 
+type Phase = ElasticCluster["elastic"]["rolloutStatus"]["phase"];
+
+const RUNNING: Phase[] = ["Releasing", "Progressing", "Stalled"];
+const WAITING: Phase[] = ["Paused", "Deferred", "Blocked"];
+
 /** A cluster's roll-outs, latest first. */
 function useRollouts(cluster: string): Operation[] {
   return useItems("operations")
@@ -25,19 +30,18 @@ function useRollouts(cluster: string): Operation[] {
     .toSorted((a, b) => Date.parse(b.createdAt) - Date.parse(a.createdAt));
 }
 
-/** Shows how far a roll-out is, for as long as one runs or outdated instances remain. */
+/** Shows how far a roll-out is, for as long as it runs or waits for the user. */
 export function RolloutProgress({ cluster }: { cluster: ElasticCluster }) {
-  const { instances, size, imageName } = cluster.elastic;
-  const { state, why } = cluster.status;
-  const running = useRollouts(cluster.id).find((each) => !hasEnded(each));
+  const { rolloutStatus, imageName } = cluster.elastic;
+  const { phase, message, updated, desired, outdated } = rolloutStatus;
+  const operation = useRollouts(cluster.id).find((each) => !hasEnded(each));
   const { show } = useDialog();
   const reason = useWriteReason("guests");
-  const outdated = instances.filter(({ current, leaving }) => !current && !leaving).length;
-  if (running === undefined && outdated === 0) {
+  const running = RUNNING.includes(phase);
+  if (!running && !WAITING.includes(phase)) {
     return null;
   }
-  const updated = instances.filter((each) => each.current && each.healthy && !each.leaving).length;
-  const progress = `${Math.min(updated, size)} of ${plural(size, "instance")} updated and healthy`;
+  const progress = `${Math.min(updated, desired)} of ${plural(desired, "instance")} updated and healthy`;
   return (
     <Card aria-label="Roll-out">
       <CardHead
@@ -46,12 +50,10 @@ export function RolloutProgress({ cluster }: { cluster: ElasticCluster }) {
             ? `Rolling out ${imageName}`
             : `${plural(outdated, "instance is", "instances are")} outdated`
         }
-        text={
-          <span aria-live="polite">{(outdated > 0 && state === "Active" && why) || progress}</span>
-        }
+        text={<span aria-live="polite">{(running && message) || progress}</span>}
         action={
-          running ? (
-            <Button onClick={() => show("operation", running.id)}>Show log</Button>
+          operation ? (
+            <Button onClick={() => show("operation", operation.id)}>Show log</Button>
           ) : (
             <Button reason={reason} onClick={() => show("rollout-cluster", cluster.id)}>
               Replace them…
@@ -60,8 +62,8 @@ export function RolloutProgress({ cluster }: { cluster: ElasticCluster }) {
         }
       />
       <div className={styles["progress"]}>
-        <Meter share={updated / Math.max(1, size)} label="Updated instances" text={progress} />
-        {running ? <StageList stages={running.status.stages} /> : null}
+        <Meter share={updated / Math.max(1, desired)} label="Updated instances" text={progress} />
+        {operation ? <StageList stages={operation.status.stages} /> : null}
       </div>
     </Card>
   );

@@ -1108,6 +1108,24 @@ export interface Elastic {
     canary: number;
     maxUnavailable: number;
   } | null;
+  rolloutStatus: {
+    version: number;
+    phase: "Releasing"
+      | "Progressing"
+      | "Stalled"
+      | "Paused"
+      | "Deferred"
+      | "Blocked"
+      | "Complete"
+      | "Failed"
+      | "RolledBack"
+      | "Superseded";
+    message: string;
+    updated: number;
+    desired: number;
+    outdated: number;
+    deadline: string | null;
+  };
   rebalance: boolean;
   dnsName: string;
   publishedName: string;

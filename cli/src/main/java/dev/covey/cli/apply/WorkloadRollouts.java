@@ -7,6 +7,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.LogLines;
+import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,7 +124,7 @@ final class WorkloadRollouts {
         }
     }
 
-    /** A version lower than the one that was compared with the files shows a roll-back. */
+    /** Waits for the rollout. It has failed if the version that was compared with the files has been rolled back. */
     private void verifyCluster(PlannedChange change, Optional<Api.Operation> started, long compared) {
         Optional<Api.Operation> rollout = started.or(() -> resume(cluster(change)));
         if (rollout.isPresent()) {
@@ -134,8 +135,9 @@ final class WorkloadRollouts {
                             .result()));
         }
         Api.Cluster cluster = cluster(change);
-        if (cluster.elastic().version() < compared) {
-            throw new CliException(ExitCode.FAILED, "It was rolled back. See 'covey cluster history'.");
+        Api.Elastic.RolloutStatus latest = cluster.elastic().rolloutStatus();
+        if (latest.phase().equals("RolledBack") && latest.version() == compared) {
+            throw new CliException(ExitCode.FAILED, CellFormatter.text(latest.message()));
         }
         // No roll-out has tested a change such as a new health path, so the next checks must.
         boolean untested = change.action() instanceof PlannedChange.Update
@@ -179,13 +181,26 @@ final class WorkloadRollouts {
 
     /** Rolls out what a lazy update, an interrupted run or a secret's new value has left. Writes nothing otherwise. */
     private Optional<Api.Operation> resume(Api.Cluster cluster) {
-        // The API refuses a roll-out without any setting after a roll-back.
-        ObjectNode same = new Api.UpdateClusterRequest()
-                .rebalance(cluster.elastic().rebalance())
-                .object();
-        return ApplyExecutor.operation(inventory
-                .client()
-                .patch(inventory.path(DeclaredKind.CLUSTER, cluster.json()), rolling(cluster.json(), same)));
+        if (isSettled(cluster.elastic().rolloutStatus())) {
+            return Optional.empty();
+        }
+        try {
+            return ApplyExecutor.operation(inventory
+                    .client()
+                    .patch(
+                            inventory.path(DeclaredKind.CLUSTER, cluster.json()),
+                            rolling(cluster.json(), Json.object())));
+        } catch (CliException e) {
+            // The files declare the version that was restored, so nothing is left to roll out.
+            if (e.code().equals("rolled_back")) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static boolean isSettled(Api.Elastic.RolloutStatus rollout) {
+        return rollout.phase().equals("Complete") && rollout.outdated() == 0;
     }
 
     private Api.Cluster cluster(PlannedChange change) {

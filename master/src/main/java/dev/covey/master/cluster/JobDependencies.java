@@ -9,6 +9,7 @@ import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import java.time.InstantSource;
 
 /**
  * The dependencies that a master supplies to the products' jobs.
@@ -18,6 +19,7 @@ import dev.covey.runtime.time.Clock;
  * @param images the contents of images on this master's disk
  * @param credentials passwords that pending operations need, and that are never stored
  * @param joinCommand formats the shell command with which a machine joins the cluster
+ * @param time cluster time
  */
 public record JobDependencies(
         JobCommandRunner steps,
@@ -28,4 +30,5 @@ public record JobDependencies(
         JoinCommandFormatter joinCommand,
         NodeWorkloads workloads,
         Clock clock,
+        InstantSource time,
         TaskRunner tasks) {}

@@ -119,7 +119,7 @@ public record ElasticProduct() implements Product {
         JoinCommandFormatter join = jobs.joinCommand();
         StartElasticWorker.Writer line =
                 (resources, id, string, secret) -> join.line(resources, join.text(resources, id, string, secret));
-        var rollout = new RolloutJob(jobs.broker(), jobs.clock(), TaskRunner::pause);
+        var rollout = new RolloutJob(jobs.broker(), jobs.clock(), jobs.time(), TaskRunner::pause);
         var pull = new ImagePullJob(
                 new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images()), jobs.seals()::open, jobs.clock());
         return List.of(

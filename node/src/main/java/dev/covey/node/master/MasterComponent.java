@@ -238,6 +238,7 @@ public final class MasterComponent implements MemberComponent {
                 joinCommand,
                 workloads,
                 context.clock(),
+                time::now,
                 context.tasks())));
         return new MasterContext(
                 context.node().nodeId(),

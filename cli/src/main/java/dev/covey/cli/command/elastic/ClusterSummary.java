@@ -82,6 +82,10 @@ public final class ClusterSummary {
                 Column.of("Runs in", "elastic.cloudName").orElse("your workers"),
                 Column.of("Image", "elastic.imageName"),
                 Column.of("Version", "elastic.version"),
+                Column.of(
+                        "Rollout state",
+                        "elastic.rolloutStatus",
+                        "{phase}, version {version}, {updated} of {desired} updated[, deadline {deadline:date}]"),
                 Column.of("Flavor", "elastic.flavorName"),
                 Column.of("CPUs", "elastic.cpuMillis", ValueFormat.CORES),
                 Column.of("Memory", "elastic.memoryBytes", ValueFormat.CAPACITY),

@@ -1,9 +1,9 @@
 package dev.covey.master.elastic.clusters;
 
 import dev.covey.master.elastic.balancers.FloatingAddresses;
-import dev.covey.master.elastic.control.ClusterVersion;
 import dev.covey.master.elastic.control.RollbackNotice;
-import dev.covey.master.elastic.control.VersionHistory;
+import dev.covey.master.elastic.control.RolloutPhase;
+import dev.covey.master.elastic.control.RolloutStatus;
 import dev.covey.master.elastic.domains.SiteRules;
 import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.elastic.settings.RolloutOverride;
@@ -85,17 +85,18 @@ public record ChangeElasticCluster(
                         seals);
         FieldChecks.require(
                 cloud(asked).equals(cloud(was)), "cloud", "cannot be changed. Create another cluster instead.");
-        Optional<ElasticState> state = ElasticState.of(context.resources().view(), cluster);
+        ElasticState state =
+                ElasticState.of(context.resources().view(), cluster).orElseGet(() -> ElasticState.first(0));
         // A roll-back lowers the version, and the numbers up to the refused one are used up.
-        int refused = state.map(ElasticState::refused).orElse(0);
+        int refused = state.refused();
         boolean once = fields.hasNonNull(RolloutOverride.FIELD);
         ElasticSpec numbered = asked.version() == was.version() && !isRetry(was, asked, state, context)
                 ? asked
                 : asked.withVersion(Math.max(was.version(), refused) + 1).withRollbackTo(rollbackTo);
-        boolean unfinished = RolloutOverride.isUnfinished(
-                context.resources(), cluster, numbered, state.orElseGet(() -> ElasticState.first(0)));
+        RolloutStatus rollout = RolloutStatus.current(context.resources(), cluster, numbered, state, context.now());
+        boolean unfinished = !rollout.isSettled();
         if (once && !unfinished && refused > was.version() && fields.size() == 1) {
-            refuseAfterRollback(state.orElseThrow(), context);
+            refuseAfterRollback(state, context);
         }
         ElasticSpec spec = numbered.overridingRollout(RolloutOverride.after(was, numbered, fields, context.resources())
                 .filter(_ -> unfinished));
@@ -106,7 +107,7 @@ public record ChangeElasticCluster(
         boolean replaced = spec.rollout().mode() == RolloutPolicy.Mode.ROLLING
                 && (was.rollout().mode() == RolloutPolicy.Mode.LAZY
                         || was.rollout().canary() != spec.rollout().canary()
-                        || changesPace(was, spec, state));
+                        || (rollout.phase() != RolloutPhase.COMPLETE && changesPace(was, spec)));
         boolean renewed = unfinished && (replaced || once || spec.version() != was.version());
         TransactionBuilder builder = renewed
                 ? CreateElasticCluster.track(
@@ -129,16 +130,15 @@ public record ChangeElasticCluster(
     }
 
     /** A version runs its release command once and fails once, so another attempt needs another version. */
-    private boolean isRetry(ElasticSpec was, ElasticSpec asked, Optional<ElasticState> state, CommandContext context) {
+    private boolean isRetry(ElasticSpec was, ElasticSpec asked, ElasticState state, CommandContext context) {
         boolean requested = fields.hasNonNull(RolloutOverride.FIELD);
-        if (state.flatMap(each -> each.failedRelease(was.version())).isPresent()) {
+        if (state.failedRelease(was.version()).isPresent()) {
             return requested || !asked.lifecycle().equals(was.lifecycle());
         }
         return requested
-                && new VersionHistory(context.resources().view(), cluster)
-                        .find(was.version())
-                        .flatMap(ClusterVersion::failure)
-                        .isPresent();
+                && RolloutStatus.current(context.resources(), cluster, was, state, context.now())
+                                .phase()
+                        == RolloutPhase.FAILED;
     }
 
     /** Refuses a roll-out without changes after a roll-back, so that a deploy script does not report success. */
@@ -150,13 +150,9 @@ public record ChangeElasticCluster(
     }
 
     /** Whether an unfinished update gets other limits, so that the caller can follow it again. */
-    private static boolean changesPace(ElasticSpec was, ElasticSpec spec, Optional<ElasticState> state) {
-        boolean finished = state.flatMap(ElasticState::proven)
-                .filter(proven -> proven.number() == spec.version())
-                .isPresent();
-        return !finished
-                && (was.rollout().maxSurge() != spec.rollout().maxSurge()
-                        || was.rollout().maxUnavailable() != spec.rollout().maxUnavailable());
+    private static boolean changesPace(ElasticSpec was, ElasticSpec spec) {
+        return was.rollout().maxSurge() != spec.rollout().maxSurge()
+                || was.rollout().maxUnavailable() != spec.rollout().maxUnavailable();
     }
 
     /** A roll-out that is asked for also tries again the values of secrets that were rolled back. */

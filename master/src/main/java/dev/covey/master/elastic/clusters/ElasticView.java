@@ -5,10 +5,10 @@ import dev.covey.master.elastic.balancers.ElasticNames;
 import dev.covey.master.elastic.balancers.FailedChecks;
 import dev.covey.master.elastic.balancers.FloatingAddresses;
 import dev.covey.master.elastic.balancers.LoadBalancerView;
+import dev.covey.master.elastic.control.RolloutStatus;
 import dev.covey.master.elastic.control.VersionHistory;
 import dev.covey.master.elastic.domains.DomainView;
 import dev.covey.master.elastic.settings.ElasticSettings;
-import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.guests.groups.JobRun;
@@ -55,6 +55,7 @@ import java.util.function.Predicate;
  * @param nextRunAt When a job's schedule is next due.
  * @param rollout The settings of a roll-out that has none of its own.
  * @param rolloutOverride The settings of the unfinished roll-out, if it has its own.
+ * @param rolloutStatus The state of the rollout of the newest version.
  * @param rebalance Whether instances are moved to keep them spread over zones and workers.
  * @param dnsName A full name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name. Covey keeps
  *     the record of a name in that zone.
@@ -92,6 +93,7 @@ public record ElasticView(
         @FlattenedFields ElasticSettings.ElasticVpnSettings vpn,
         RolloutPolicy rollout,
         Optional<RolloutPolicy> rolloutOverride,
+        RolloutStatus rolloutStatus,
         boolean rebalance,
         String dnsName,
         String publishedName,
@@ -169,6 +171,7 @@ public record ElasticView(
     /** Builds the view of the elastic cluster with this id. */
     public static ElasticView of(String id, ElasticSpec spec, ElasticState state, ViewContext context) {
         ElasticSettings settings = ElasticSettings.of(spec);
+        Instant now = context.live().time().instant();
         String cloud = spec.member().setting().cloud();
         ObservedStack stack = ObservedStack.of(context.resources().view(), id).orElse(ObservedStack.NONE);
         Optional<FlavorSpec> size =
@@ -204,8 +207,10 @@ public record ElasticView(
                 settings.vpn(),
                 settings.rollout(),
                 spec.savedRollout()
-                        .filter(_ -> RolloutOverride.isUnfinished(context.resources(), id, spec, state))
+                        .filter(_ -> !RolloutStatus.current(context.resources(), id, spec, state, now)
+                                .isSettled())
                         .map(_ -> spec.rollout()),
+                RolloutStatus.latest(context.resources(), id, spec, state, now),
                 settings.rebalance(),
                 settings.dnsName(),
                 spec.shape().hasWorkerBalancers()

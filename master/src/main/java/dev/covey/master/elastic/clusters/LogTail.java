@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the end of an instance's output from its worker, which keeps it after the container is deleted. */
-record LogTail(NodeRequestBroker broker) {
+public record LogTail(NodeRequestBroker broker) {
 
     private static final int LINES = 20;
     private static final int MAX_LINE = 300;
@@ -21,7 +21,7 @@ record LogTail(NodeRequestBroker broker) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Returns the last lines, or one that says why they are missing. Blocks. */
-    List<String> lastLines(String node, String instance, int version) throws InterruptedException {
+    public List<String> lastLines(String node, String instance, int version) throws InterruptedException {
         if (node.isEmpty()) {
             return List.of();
         }

@@ -7,7 +7,6 @@ import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.elastic.control.ElasticController.OwnedResources;
 import dev.covey.master.elastic.settings.NodePortAllocator;
-import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Version;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
@@ -93,9 +92,11 @@ final class ElasticReconciler {
         ElasticSpec stored = ElasticSpec.of(cluster.spec()).orElseThrow();
         this.before = ElasticState.of(resources.view(), cluster.id())
                 .orElseGet(() -> ElasticState.first(stored.initialSize()));
-        this.spec = RolloutOverride.isUnfinished(resources, cluster.id(), stored, before)
-                ? stored
-                : stored.overridingRollout(Optional.empty());
+        this.spec = stored.savedRollout().isPresent()
+                        && RolloutStatus.current(resources, cluster.id(), stored, before, context.time())
+                                .isSettled()
+                ? stored.overridingRollout(Optional.empty())
+                : stored;
         this.all = all;
         this.resources = resources;
         this.context = context;
@@ -204,7 +205,8 @@ final class ElasticReconciler {
                 spread.state(),
                 drains.state(),
                 before.release(),
-                jobs.reconcile(before.nextRun()));
+                jobs.reconcile(before.nextRun()),
+                before.progress());
     }
 
     /** An update in place has no old instance whose removal would wait for {@code minReady}. */
@@ -300,7 +302,10 @@ final class ElasticReconciler {
                 .orElse(spec.listener().instancePort());
     }
 
-    private ReconcilePlan save(ElasticState after, Optional<ClusterVersion.Failure> failure) {
+    private ReconcilePlan save(ElasticState planned, Optional<ClusterVersion.Failure> failure) {
+        ElasticState after =
+                planned.withProgress(RolloutFacts.read(resources, cluster.id(), spec, planned, spec.version())
+                        .progress(context.time()));
         versions.record(spec, before.proven(), after, failure, context.time(), builder);
         Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
         if (row.isEmpty() || !after.equals(before)) {

@@ -1,12 +1,9 @@
 package dev.covey.master.elastic.settings;
 
-import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.platform.kinds.SettingsPatcher;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.RolloutPolicy;
-import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.InstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -22,16 +19,6 @@ public final class RolloutOverride {
     private static final SettingsPatcher<RolloutPolicy> PATCHER = new SettingsPatcher<>(RolloutPolicy.class);
 
     private RolloutOverride() {}
-
-    /** Returns whether the current version has yet to reach all instances. */
-    public static boolean isUnfinished(Resources resources, String cluster, ElasticSpec spec, ElasticState state) {
-        return !state.hasProven(spec.version())
-                || resources.list(GuestKinds.INSTANCE).stream()
-                        .flatMap(instance -> instance.spec().owner().stream())
-                        .filter(owner -> owner.cluster().equals(cluster))
-                        .map(InstanceSpec.Owner::memberVersion)
-                        .anyMatch(version -> version.orElse(spec.version()) != spec.version());
-    }
 
     /**
      * Returns the settings of the roll-out after an update, unless they are the cluster's.

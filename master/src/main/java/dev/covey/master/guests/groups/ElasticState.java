@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param drains the members that are out of service for a while
  * @param release the latest run of the release command
  * @param nextRun when a job's schedule is next due
+ * @param progress the last progress of the running rollout
  */
 @Copyable
 @StoredAt(ElasticState.PREFIX)
@@ -49,7 +50,8 @@ public record ElasticState(
         SpreadState spread,
         DrainState drains,
         Optional<JobRun> release,
-        Optional<NextRun> nextRun)
+        Optional<NextRun> nextRun,
+        Optional<Progress> progress)
         implements ElasticStateBuilder.With {
 
     /** The prefix of all these rows. */
@@ -65,6 +67,13 @@ public record ElasticState(
 
     /** The next run of a job, with the schedule and the time zone that it follows from. */
     public record NextRun(Instant at, String cron, String zone) {}
+
+    /**
+     * The furthest that a rollout has come. Its progress deadline counts from here.
+     *
+     * @param steps 0 until the release command has succeeded, then 1 plus the number of updated instances
+     */
+    public record Progress(int version, int steps, Instant at) {}
 
     /** An instance template and its version number. */
     public record Version(int number, InstanceSpec member) {}
@@ -138,6 +147,7 @@ public record ElasticState(
                 Optional.empty(),
                 SpreadState.NONE,
                 DrainState.NONE,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
