@@ -791,6 +791,40 @@ export interface CreateInstanceRequest {
   labels?: Record<string, string | null>;
 }
 
+export interface CreateJobRequest {
+  name: string;
+  labels?: Record<string, string | null>;
+  login?: string | null;
+  image?: string;
+  flavor?: string;
+  cpuMillis?: number;
+  memoryBytes?: number;
+  diskBytes?: number;
+  backendNetwork?: string;
+  keypair?: string;
+  capabilities?: string[];
+  maxProcesses?: number;
+  entrypoint?: string[];
+  runAs?: string;
+  workingDirectory?: string;
+  sharedMemoryBytes?: number;
+  ulimits?: string[];
+  command?: string[];
+  environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
+  userData?: string;
+  zone?: string;
+  shutdownSeconds?: number;
+  volumes?: {
+    volume: string;
+    path?: string | null;
+    readOnly?: boolean | null;
+  }[];
+  together?: string;
+  cron?: string;
+  runTimeoutSeconds?: number;
+}
+
 export interface CreateJoinStringRequest {
   role?: string | null;
   ttlSeconds?: number | null;
@@ -846,6 +880,95 @@ export interface CreateSecretRequest {
   generate?: boolean | null;
   user?: string;
   labels?: Record<string, string | null>;
+}
+
+export interface CreateServiceRequest {
+  name: string;
+  labels?: Record<string, string | null>;
+  login?: string | null;
+  image?: string;
+  flavor?: string;
+  cpuMillis?: number;
+  memoryBytes?: number;
+  diskBytes?: number;
+  backendNetwork?: string;
+  keypair?: string;
+  capabilities?: string[];
+  maxProcesses?: number;
+  entrypoint?: string[];
+  runAs?: string;
+  workingDirectory?: string;
+  sharedMemoryBytes?: number;
+  ulimits?: string[];
+  command?: string[];
+  environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
+  userData?: string;
+  zone?: string;
+  shutdownSeconds?: number;
+  volumes?: {
+    volume: string;
+    path?: string | null;
+    readOnly?: boolean | null;
+  }[];
+  hostPorts?: {
+    outside: number;
+    inside: number;
+    protocol?: "tcp" | "udp";
+  }[];
+  stateful?: boolean;
+  together?: string;
+  healthCommand?: string;
+  healthCommandIntervalSeconds?: number;
+  healthCommandTimeoutSeconds?: number;
+  healthCommandRetries?: number;
+  minSize?: number;
+  maxSize?: number;
+  scaleOutThreshold?: number;
+  scaleInThreshold?: number;
+  scaleBy?: string;
+  fixedSize?: number;
+  schedules?: string[];
+  port?: number;
+  instancePort?: number;
+  protocol?: "http" | "tcp";
+  healthPath?: string;
+  tlsPort?: number;
+  onlyTls?: boolean;
+  drainSeconds?: number;
+  requestTimeoutSeconds?: number;
+  maxConnectionsPerClient?: number;
+  trustedProxies?: string[];
+  responseTimeoutSeconds?: number;
+  idleTimeoutSeconds?: number;
+  healthHost?: string;
+  healthStatus?: string;
+  healthIntervalSeconds?: number;
+  healthTimeoutSeconds?: number;
+  stickySessions?: boolean;
+  proxyProtocol?: "off" | "v1" | "v2";
+  http2?: boolean;
+  compression?: boolean;
+  accessLog?: boolean;
+  floatingAddress?: string;
+  startupTimeoutSeconds?: number;
+  unhealthyTimeoutSeconds?: number;
+  releaseCommand?: string;
+  releaseTimeoutSeconds?: number;
+  runTimeoutSeconds?: number;
+  aliases?: string[];
+  rollout?: {
+    mode?: "lazy" | "rolling";
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  };
+  rebalance?: boolean;
+  dnsName?: string;
+  createBastion?: boolean;
+  bastionImage?: string;
+  bastionPort?: number;
 }
 
 export interface CreateSessionRequest {
@@ -998,6 +1121,7 @@ export interface DownloadImageRequest {
 
 export interface Elastic {
   provider: "workers" | "openstack";
+  application: null | "service" | "job";
   cloud: string;
   cloudName: string;
   image: string;
@@ -3134,6 +3258,40 @@ export interface UpdateInstanceRequest {
   labels?: Record<string, string | null>;
 }
 
+export interface UpdateJobRequest {
+  name?: string | null;
+  labels?: Record<string, string | null>;
+  login?: string | null;
+  image?: string;
+  flavor?: string;
+  cpuMillis?: number;
+  memoryBytes?: number;
+  diskBytes?: number;
+  backendNetwork?: string;
+  keypair?: string;
+  capabilities?: string[];
+  maxProcesses?: number;
+  entrypoint?: string[];
+  runAs?: string;
+  workingDirectory?: string;
+  sharedMemoryBytes?: number;
+  ulimits?: string[];
+  command?: string[];
+  environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
+  userData?: string;
+  zone?: string;
+  shutdownSeconds?: number;
+  volumes?: {
+    volume: string;
+    path?: string | null;
+    readOnly?: boolean | null;
+  }[];
+  together?: string;
+  cron?: string;
+  runTimeoutSeconds?: number;
+}
+
 export interface UpdateKeypairRequest {
   name?: string;
   labels?: Record<string, string | null>;
@@ -3215,6 +3373,102 @@ export interface UpdateSecretRequest {
   value?: string | null;
   user?: string;
   labels?: Record<string, string | null>;
+}
+
+export interface UpdateServiceRequest {
+  name?: string | null;
+  labels?: Record<string, string | null>;
+  login?: string | null;
+  image?: string;
+  flavor?: string;
+  cpuMillis?: number;
+  memoryBytes?: number;
+  diskBytes?: number;
+  backendNetwork?: string;
+  keypair?: string;
+  capabilities?: string[];
+  maxProcesses?: number;
+  entrypoint?: string[];
+  runAs?: string;
+  workingDirectory?: string;
+  sharedMemoryBytes?: number;
+  ulimits?: string[];
+  command?: string[];
+  environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
+  userData?: string;
+  zone?: string;
+  shutdownSeconds?: number;
+  volumes?: {
+    volume: string;
+    path?: string | null;
+    readOnly?: boolean | null;
+  }[];
+  hostPorts?: {
+    outside: number;
+    inside: number;
+    protocol?: "tcp" | "udp";
+  }[];
+  stateful?: boolean;
+  together?: string;
+  healthCommand?: string;
+  healthCommandIntervalSeconds?: number;
+  healthCommandTimeoutSeconds?: number;
+  healthCommandRetries?: number;
+  minSize?: number;
+  maxSize?: number;
+  scaleOutThreshold?: number;
+  scaleInThreshold?: number;
+  scaleBy?: string;
+  fixedSize?: number;
+  schedules?: string[];
+  port?: number;
+  instancePort?: number;
+  protocol?: "http" | "tcp";
+  healthPath?: string;
+  tlsPort?: number;
+  onlyTls?: boolean;
+  drainSeconds?: number;
+  requestTimeoutSeconds?: number;
+  maxConnectionsPerClient?: number;
+  trustedProxies?: string[];
+  responseTimeoutSeconds?: number;
+  idleTimeoutSeconds?: number;
+  healthHost?: string;
+  healthStatus?: string;
+  healthIntervalSeconds?: number;
+  healthTimeoutSeconds?: number;
+  stickySessions?: boolean;
+  proxyProtocol?: "off" | "v1" | "v2";
+  http2?: boolean;
+  compression?: boolean;
+  accessLog?: boolean;
+  floatingAddress?: string;
+  startupTimeoutSeconds?: number;
+  unhealthyTimeoutSeconds?: number;
+  releaseCommand?: string;
+  releaseTimeoutSeconds?: number;
+  runTimeoutSeconds?: number;
+  aliases?: string[];
+  rollout?: {
+    mode?: "lazy" | "rolling";
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  };
+  rebalance?: boolean;
+  dnsName?: string;
+  createBastion?: boolean;
+  bastionImage?: string;
+  bastionPort?: number;
+  rolloutOverride?: {
+    mode?: "lazy" | "rolling";
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  } | null;
 }
 
 export interface UpdateSplitListRequest {
@@ -4949,6 +5203,88 @@ export interface Paths {
       answer: Instance;
     };
   };
+  "services": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: ClusterList;
+    };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateServiceRequest;
+      answer: Operation;
+    };
+  };
+  "services/{service}": {
+    GET: { answer: Cluster };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateServiceRequest;
+      answer: Cluster | Operation;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
+  "services/{service}:rollback": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RollbackRequest;
+      answer: Cluster | Operation;
+    };
+  };
+  "services/{service}:run": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: StartRunRequest;
+      answer: Instance;
+    };
+  };
+  "jobs": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: ClusterList;
+    };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateJobRequest;
+      answer: Operation;
+    };
+  };
+  "jobs/{job}": {
+    GET: { answer: Cluster };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateJobRequest;
+      answer: Cluster | Operation;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
+  };
+  "jobs/{job}:rollback": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RollbackRequest;
+      answer: Cluster | Operation;
+    };
+  };
+  "jobs/{job}:run": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: StartRunRequest;
+      answer: Instance;
+    };
+  };
   "/v1/clusters/{name}/{id}/history": {
     GET: { query: { seconds?: number }; answer: ElasticMetrics };
   };
@@ -5172,6 +5508,10 @@ export interface Requests {
   SimulateScalingRequest: SimulateScalingRequest;
   RollbackRequest: RollbackRequest;
   StartRunRequest: StartRunRequest;
+  CreateServiceRequest: CreateServiceRequest;
+  UpdateServiceRequest: UpdateServiceRequest;
+  CreateJobRequest: CreateJobRequest;
+  UpdateJobRequest: UpdateJobRequest;
   AddDomainRequest: AddDomainRequest;
   UpdateDomainRequest: UpdateDomainRequest;
   CreateCloudRequest: CreateCloudRequest;
@@ -5299,17 +5639,17 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "volumes": {
       type: "array",
       default: [],
-      description: "The volumes to mount. They make the cluster stateful.",
+      description: "The volumes to mount. They make a service stateful.",
     },
     "hostPorts": {
       type: "array",
       default: [],
-      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make the cluster stateful.",
+      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
     },
     "stateful": {
       type: "boolean",
       default: false,
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new cluster of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {
       type: "string",
@@ -5319,7 +5659,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "healthCommand": {
       type: "string",
       default: "",
-      description: "A command that exits with 0 while an instance is healthy. If it is empty, a cluster without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
+      description: "A command that exits with 0 while an instance is healthy. If it is empty, a service without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
     },
     "healthCommandIntervalSeconds": {
       type: "integer",
@@ -5411,7 +5751,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       minimum: 1,
       maximum: 65535,
       default: 443,
-      description: "The port that serves TLS once the cluster has a domain with a certificate.",
+      description: "The port that serves TLS once there is a domain with a certificate.",
     },
     "onlyTls": {
       type: "boolean",
@@ -5461,7 +5801,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "healthHost": {
       type: "string",
       default: "",
-      description: "The Host header of health checks; empty for the cluster's first domain.",
+      description: "The Host header of health checks; empty for the first domain.",
     },
     "healthStatus": {
       type: "string",
@@ -5506,7 +5846,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "accessLog": {
       type: "boolean",
       default: false,
-      description: "Whether the cluster's logs include each request. Only for HTTP.",
+      description: "Whether the logs include each request. Only for HTTP.",
     },
     "floatingAddress": {
       type: "string",
@@ -5543,7 +5883,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "cron": {
       type: "string",
       default: "",
-      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. It makes the cluster a job.",
+      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. Only a job has a schedule.",
     },
     "runTimeoutSeconds": {
       type: "integer",
@@ -5552,11 +5892,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: 21600,
       description: "How long a run may take, including the download of its image.",
     },
-    "aliases": {
-      type: "array",
-      default: [],
-      description: "Further host names of the cluster in its network.",
-    },
+    "aliases": {"type":"array","default":[],"description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
       default: "lazy",
@@ -5599,7 +5935,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "dnsName": {
       type: "string",
       default: "",
-      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.",
+      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for its own name.",
     },
     "createBastion": {
       type: "boolean",
@@ -5609,7 +5945,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "bastionImage": {
       type: "string",
       default: "",
-      description: "The bastion's image, which needs OpenSSH; empty for the cluster's image.",
+      description: "The bastion's image, which needs OpenSSH; empty for the instances' image.",
     },
     "bastionPort": {
       type: "integer",
@@ -5764,20 +6100,20 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "volumes": {
       type: "array",
-      description: "The volumes to mount. They make the cluster stateful.",
+      description: "The volumes to mount. They make a service stateful.",
     },
     "hostPorts": {
       type: "array",
-      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make the cluster stateful.",
+      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
     },
     "stateful": {
       type: "boolean",
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new cluster of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
     "healthCommand": {
       type: "string",
-      description: "A command that exits with 0 while an instance is healthy. If it is empty, a cluster without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
+      description: "A command that exits with 0 while an instance is healthy. If it is empty, a service without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
     },
     "healthCommandIntervalSeconds": {
       type: "integer",
@@ -5849,7 +6185,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 1,
       maximum: 65535,
-      description: "The port that serves TLS once the cluster has a domain with a certificate.",
+      description: "The port that serves TLS once there is a domain with a certificate.",
     },
     "onlyTls": {
       type: "boolean",
@@ -5891,7 +6227,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "healthHost": {
       type: "string",
-      description: "The Host header of health checks; empty for the cluster's first domain.",
+      description: "The Host header of health checks; empty for the first domain.",
     },
     "healthStatus": {
       type: "string",
@@ -5928,7 +6264,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "accessLog": {
       type: "boolean",
-      description: "Whether the cluster's logs include each request. Only for HTTP.",
+      description: "Whether the logs include each request. Only for HTTP.",
     },
     "floatingAddress": {
       type: "string",
@@ -5958,7 +6294,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cron": {
       type: "string",
-      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. It makes the cluster a job.",
+      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. Only a job has a schedule.",
     },
     "runTimeoutSeconds": {
       type: "integer",
@@ -5966,7 +6302,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 604800,
       description: "How long a run may take, including the download of its image.",
     },
-    "aliases": {"type":"array","description":"Further host names of the cluster in its network."},
+    "aliases": {"type":"array","description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
       enum: ["lazy","rolling"],
@@ -6002,12 +6338,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "dnsName": {
       type: "string",
-      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.",
+      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for its own name.",
     },
     "createBastion": {"type":"boolean","description":"Whether the network gets an SSH bastion."},
     "bastionImage": {
       type: "string",
-      description: "The bastion's image, which needs OpenSSH; empty for the cluster's image.",
+      description: "The bastion's image, which needs OpenSSH; empty for the instances' image.",
     },
     "bastionPort": {
       type: "integer",
@@ -8650,20 +8986,20 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "volumes": {
       type: "array",
-      description: "The volumes to mount. They make the cluster stateful.",
+      description: "The volumes to mount. They make a service stateful.",
     },
     "hostPorts": {
       type: "array",
-      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make the cluster stateful.",
+      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
     },
     "stateful": {
       type: "boolean",
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new cluster of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
     "healthCommand": {
       type: "string",
-      description: "A command that exits with 0 while an instance is healthy. If it is empty, a cluster without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
+      description: "A command that exits with 0 while an instance is healthy. If it is empty, a service without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
     },
     "healthCommandIntervalSeconds": {
       type: "integer",
@@ -8735,7 +9071,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 1,
       maximum: 65535,
-      description: "The port that serves TLS once the cluster has a domain with a certificate.",
+      description: "The port that serves TLS once there is a domain with a certificate.",
     },
     "onlyTls": {
       type: "boolean",
@@ -8777,7 +9113,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "healthHost": {
       type: "string",
-      description: "The Host header of health checks; empty for the cluster's first domain.",
+      description: "The Host header of health checks; empty for the first domain.",
     },
     "healthStatus": {
       type: "string",
@@ -8814,7 +9150,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "accessLog": {
       type: "boolean",
-      description: "Whether the cluster's logs include each request. Only for HTTP.",
+      description: "Whether the logs include each request. Only for HTTP.",
     },
     "floatingAddress": {
       type: "string",
@@ -8844,7 +9180,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cron": {
       type: "string",
-      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. It makes the cluster a job.",
+      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. Only a job has a schedule.",
     },
     "runTimeoutSeconds": {
       type: "integer",
@@ -8852,7 +9188,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 604800,
       description: "How long a run may take, including the download of its image.",
     },
-    "aliases": {"type":"array","description":"Further host names of the cluster in its network."},
+    "aliases": {"type":"array","description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
       enum: ["lazy","rolling"],
@@ -8888,12 +9224,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "dnsName": {
       type: "string",
-      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.",
+      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for its own name.",
     },
     "createBastion": {"type":"boolean","description":"Whether the network gets an SSH bastion."},
     "bastionImage": {
       type: "string",
-      description: "The bastion's image, which needs OpenSSH; empty for the cluster's image.",
+      description: "The bastion's image, which needs OpenSSH; empty for the instances' image.",
     },
     "bastionPort": {
       type: "integer",
@@ -8918,6 +9254,1007 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "command": {
       type: "array",
       description: "The program and its arguments. Default: a job's own command.",
+    },
+  },
+  CreateServiceRequest: {
+    "name": {
+      type: "string",
+      required: true,
+      description: "A name that no other service, job or cluster has.",
+    },
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
+    "login": {
+      type: "string",
+      description: "The secret with the user name and password for the image's registry; empty for anonymous access. Default: the login of the present image, if that is from the same registry.",
+    },
+    "image": {
+      type: "string",
+      description: "The image of each instance, by name or id, or as a reference to a registry such as nginx:stable.",
+    },
+    "flavor": {
+      type: "string",
+      default: "",
+      description: "A named size of each instance; empty for none. The processors, memory and disk override parts of it.",
+    },
+    "cpuMillis": {
+      type: "integer",
+      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+    },
+    "memoryBytes": {
+      type: "integer",
+      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+    },
+    "diskBytes": {
+      type: "integer",
+      description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "backendNetwork": {
+      type: "string",
+      default: "",
+      description: "The network to attach to. Empty stands for none, and in a cloud for the cloud's default network.",
+    },
+    "keypair": {
+      type: "string",
+      default: "",
+      description: "The keypair that can log in as root; empty for none.",
+    },
+    "capabilities": {
+      type: "array",
+      default: [],
+      description: "Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo.",
+    },
+    "maxProcesses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 4194304,
+      default: 2048,
+      description: "The limit on the processes and threads of a container.",
+    },
+    "entrypoint": {
+      type: "array",
+      default: [],
+      description: "The program that gets the command as its arguments; empty for the image's.",
+    },
+    "runAs": {
+      type: "string",
+      default: "",
+      description: "The user of a container's process, such as www-data or 1000:1000; empty for the image's.",
+    },
+    "workingDirectory": {
+      type: "string",
+      default: "",
+      description: "The directory in which a container's process starts; empty for the image's.",
+    },
+    "sharedMemoryBytes": {
+      type: "integer",
+      default: 0,
+      description: "The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB. In bytes.",
+    },
+    "ulimits": {
+      type: "array",
+      default: [],
+      description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "command": {
+      type: "array",
+      default: [],
+      description: "What a container runs; empty for its image's command.",
+    },
+    "environment": {"type":"object","description":"Variables of a container; null removes one."},
+    "secrets": {
+      type: "object",
+      description: "Names of secrets by the variable or the absolute file path that holds them in a container; null removes one.",
+    },
+    "userData": {
+      type: "string",
+      description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
+    },
+    "zone": {
+      type: "string",
+      default: "",
+      description: "Only workers of this zone run the instances; empty for any zone.",
+    },
+    "shutdownSeconds": {
+      type: "integer",
+      default: 10,
+      description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "volumes": {
+      type: "array",
+      default: [],
+      description: "The volumes to mount. They make a service stateful.",
+    },
+    "hostPorts": {
+      type: "array",
+      default: [],
+      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
+    },
+    "stateful": {
+      type: "boolean",
+      default: false,
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+    },
+    "together": {
+      type: "string",
+      default: "",
+      description: "Affinity group: its instances share a worker.",
+    },
+    "healthCommand": {
+      type: "string",
+      default: "",
+      description: "A command that exits with 0 while an instance is healthy. If it is empty, a service without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
+    },
+    "healthCommandIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      default: 10,
+      description: "The time between its runs in a healthy instance.",
+    },
+    "healthCommandTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      default: 30,
+      description: "How long the health command may take.",
+    },
+    "healthCommandRetries": {
+      type: "integer",
+      minimum: 1,
+      maximum: 1000,
+      default: 3,
+      description: "How many failures in a row make an instance unhealthy.",
+    },
+    "minSize": {
+      type: "integer",
+      minimum: 1,
+      maximum: 100,
+      default: 1,
+      description: "The fewest instances.",
+    },
+    "maxSize": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      default: 0,
+      description: "The most instances; 0 for the same as the minimum.",
+    },
+    "scaleOutThreshold": {
+      type: "number",
+      default: 0.7,
+      description: "The utilization, from 0.05 to 1, above which instances are added.",
+    },
+    "scaleInThreshold": {
+      type: "number",
+      default: 0.2,
+      description: "The utilization below which instances are removed.",
+    },
+    "scaleBy": {
+      type: "string",
+      default: "cpu",
+      description: "The scaling metric: cpu, or the capacity of one instance, such as requests:100 (per second) or connections:500.",
+    },
+    "fixedSize": {
+      type: "integer",
+      default: 0,
+      description: "A fixed number of instances; 0 to scale with the load.",
+    },
+    "schedules": {
+      type: "array",
+      default: [],
+      description: "Minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.",
+    },
+    "port": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      default: 0,
+      description: "The port that the load balancers listen on; 0 for no load balancer, as for a background worker or a job.",
+    },
+    "instancePort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      default: 0,
+      description: "The port that each instance listens on; 0 for the load balancers' port.",
+    },
+    "protocol": {
+      type: "string",
+      default: "http",
+      enum: ["http","tcp"],
+      description: "Whether each request (http) or each connection (tcp) is balanced.",
+    },
+    "healthPath": {
+      type: "string",
+      default: "",
+      description: "The HTTP path of health checks, such as /health; empty to only connect.",
+    },
+    "tlsPort": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      default: 443,
+      description: "The port that serves TLS once there is a domain with a certificate.",
+    },
+    "onlyTls": {
+      type: "boolean",
+      default: false,
+      description: "Whether plain HTTP is redirected to the TLS port.",
+    },
+    "drainSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      default: 60,
+      description: "How long requests may take to finish before an instance or a load balancer stops.",
+    },
+    "requestTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      default: 10,
+      description: "How long a client may take to send the headers of an HTTP request and the first 32 KB of its body.",
+    },
+    "maxConnectionsPerClient": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000000,
+      default: 500,
+      description: "How many connections one IPv4 address or IPv6 /64 may keep open; 0 for no limit.",
+    },
+    "trustedProxies": {
+      type: "array",
+      default: [],
+      description: "Addresses or ranges whose X-Forwarded headers are kept. They are exempt from the connection limit.",
+    },
+    "responseTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      default: 300,
+      description: "How long an instance may stay silent before or during an HTTP response.",
+    },
+    "idleTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      default: 3600,
+      description: "How long a WebSocket or a TCP connection may stay without traffic.",
+    },
+    "healthHost": {
+      type: "string",
+      default: "",
+      description: "The Host header of health checks; empty for the first domain.",
+    },
+    "healthStatus": {
+      type: "string",
+      default: "200-399",
+      description: "The statuses that pass a health check, such as 200-399,401.",
+    },
+    "healthIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 300,
+      default: 1,
+      description: "The time between the checks of a healthy instance.",
+    },
+    "healthTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 60,
+      default: 5,
+      description: "How long an instance may take to answer a check.",
+    },
+    "stickySessions": {
+      type: "boolean",
+      default: false,
+      description: "Whether a cookie keeps each browser on one instance. Only for HTTP.",
+    },
+    "proxyProtocol": {
+      type: "string",
+      default: "off",
+      enum: ["off","v1","v2"],
+      description: "The PROXY header that gives instances the client's address. Only for TCP.",
+    },
+    "http2": {
+      type: "boolean",
+      default: false,
+      description: "Whether the instances speak HTTP/2 without TLS, as gRPC servers do.",
+    },
+    "compression": {
+      type: "boolean",
+      default: false,
+      description: "Whether text responses are compressed with gzip. Only for HTTP.",
+    },
+    "accessLog": {
+      type: "boolean",
+      default: false,
+      description: "Whether the logs include each request. Only for HTTP.",
+    },
+    "floatingAddress": {
+      type: "string",
+      default: "",
+      description: "A free IPv4 address in the workers' subnet that one load balancer holds, and that another takes over when it fails; empty for none.",
+    },
+    "startupTimeoutSeconds": {
+      type: "integer",
+      default: 0,
+      description: "How long an instance may take from its start to its first passed health check; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "unhealthyTimeoutSeconds": {
+      type: "integer",
+      default: 0,
+      description: "How long an instance that was healthy may fail its checks before it is replaced; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "releaseCommand": {
+      type: "string",
+      default: "",
+      description: "A command, such as a migration, that runs once in a container of each new version before its first instance starts; empty for none.",
+    },
+    "releaseTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 86400,
+      default: 600,
+      description: "How long the release command may take, including the download of its image.",
+    },
+    "runTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 604800,
+      default: 21600,
+      description: "How long a run may take, including the download of its image.",
+    },
+    "aliases": {"type":"array","default":[],"description":"Further host names in its network."},
+    "rollout.mode": {
+      type: "string",
+      default: "lazy",
+      enum: ["lazy","rolling"],
+      description: "Whether an update keeps the running instances (lazy) or replaces them (rolling).",
+    },
+    "rollout.maxSurge": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      default: 1,
+      description: "How many extra instances may run during an update.",
+    },
+    "rollout.minReady": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      default: 10,
+      description: "For how many seconds a new instance must be healthy before an old one stops.",
+    },
+    "rollout.canary": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      default: 0,
+      description: "How many instances are replaced before the update pauses; 0 for all.",
+    },
+    "rollout.maxUnavailable": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      default: 0,
+      description: "How many instances may be missing during a rolling update. It must be at least 1 if the surge is 0.",
+    },
+    "rebalance": {
+      type: "boolean",
+      default: true,
+      description: "Whether instances are moved to keep them spread over zones and workers.",
+    },
+    "dnsName": {
+      type: "string",
+      default: "",
+      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for its own name.",
+    },
+    "createBastion": {
+      type: "boolean",
+      default: false,
+      description: "Whether the network gets an SSH bastion.",
+    },
+    "bastionImage": {
+      type: "string",
+      default: "",
+      description: "The bastion's image, which needs OpenSSH; empty for the instances' image.",
+    },
+    "bastionPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      default: 0,
+      description: "The worker's port for the bastion; 0 for a free port.",
+    },
+  },
+  UpdateServiceRequest: {
+    "name": {"type":"string","description":"A new name."},
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
+    "login": {
+      type: "string",
+      description: "The secret with the user name and password for the image's registry; empty for anonymous access. Default: the login of the present image, if that is from the same registry.",
+    },
+    "image": {
+      type: "string",
+      description: "The image of each instance, by name or id, or as a reference to a registry such as nginx:stable.",
+    },
+    "flavor": {
+      type: "string",
+      description: "A named size of each instance; empty for none. The processors, memory and disk override parts of it.",
+    },
+    "cpuMillis": {
+      type: "integer",
+      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+    },
+    "memoryBytes": {
+      type: "integer",
+      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+    },
+    "diskBytes": {
+      type: "integer",
+      description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "backendNetwork": {
+      type: "string",
+      description: "The network to attach to. Empty stands for none, and in a cloud for the cloud's default network.",
+    },
+    "keypair": {
+      type: "string",
+      description: "The keypair that can log in as root; empty for none.",
+    },
+    "capabilities": {
+      type: "array",
+      description: "Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo.",
+    },
+    "maxProcesses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 4194304,
+      description: "The limit on the processes and threads of a container.",
+    },
+    "entrypoint": {
+      type: "array",
+      description: "The program that gets the command as its arguments; empty for the image's.",
+    },
+    "runAs": {
+      type: "string",
+      description: "The user of a container's process, such as www-data or 1000:1000; empty for the image's.",
+    },
+    "workingDirectory": {
+      type: "string",
+      description: "The directory in which a container's process starts; empty for the image's.",
+    },
+    "sharedMemoryBytes": {
+      type: "integer",
+      description: "The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB. In bytes.",
+    },
+    "ulimits": {
+      type: "array",
+      description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "command": {
+      type: "array",
+      description: "What a container runs; empty for its image's command.",
+    },
+    "environment": {"type":"object","description":"Variables of a container; null removes one."},
+    "secrets": {
+      type: "object",
+      description: "Names of secrets by the variable or the absolute file path that holds them in a container; null removes one.",
+    },
+    "userData": {
+      type: "string",
+      description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
+    },
+    "zone": {
+      type: "string",
+      description: "Only workers of this zone run the instances; empty for any zone.",
+    },
+    "shutdownSeconds": {
+      type: "integer",
+      description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "volumes": {
+      type: "array",
+      description: "The volumes to mount. They make a service stateful.",
+    },
+    "hostPorts": {
+      type: "array",
+      description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
+    },
+    "stateful": {
+      type: "boolean",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+    },
+    "together": {"type":"string","description":"Affinity group: its instances share a worker."},
+    "healthCommand": {
+      type: "string",
+      description: "A command that exits with 0 while an instance is healthy. If it is empty, a service without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
+    },
+    "healthCommandIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      description: "The time between its runs in a healthy instance.",
+    },
+    "healthCommandTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      description: "How long the health command may take.",
+    },
+    "healthCommandRetries": {
+      type: "integer",
+      minimum: 1,
+      maximum: 1000,
+      description: "How many failures in a row make an instance unhealthy.",
+    },
+    "minSize": {"type":"integer","minimum":1,"maximum":100,"description":"The fewest instances."},
+    "maxSize": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "The most instances; 0 for the same as the minimum.",
+    },
+    "scaleOutThreshold": {
+      type: "number",
+      description: "The utilization, from 0.05 to 1, above which instances are added.",
+    },
+    "scaleInThreshold": {
+      type: "number",
+      description: "The utilization below which instances are removed.",
+    },
+    "scaleBy": {
+      type: "string",
+      description: "The scaling metric: cpu, or the capacity of one instance, such as requests:100 (per second) or connections:500.",
+    },
+    "fixedSize": {
+      type: "integer",
+      description: "A fixed number of instances; 0 to scale with the load.",
+    },
+    "schedules": {
+      type: "array",
+      description: "Minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.",
+    },
+    "port": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The port that the load balancers listen on; 0 for no load balancer, as for a background worker or a job.",
+    },
+    "instancePort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The port that each instance listens on; 0 for the load balancers' port.",
+    },
+    "protocol": {
+      type: "string",
+      enum: ["http","tcp"],
+      description: "Whether each request (http) or each connection (tcp) is balanced.",
+    },
+    "healthPath": {
+      type: "string",
+      description: "The HTTP path of health checks, such as /health; empty to only connect.",
+    },
+    "tlsPort": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      description: "The port that serves TLS once there is a domain with a certificate.",
+    },
+    "onlyTls": {
+      type: "boolean",
+      description: "Whether plain HTTP is redirected to the TLS port.",
+    },
+    "drainSeconds": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "How long requests may take to finish before an instance or a load balancer stops.",
+    },
+    "requestTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 3600,
+      description: "How long a client may take to send the headers of an HTTP request and the first 32 KB of its body.",
+    },
+    "maxConnectionsPerClient": {
+      type: "integer",
+      minimum: 0,
+      maximum: 1000000,
+      description: "How many connections one IPv4 address or IPv6 /64 may keep open; 0 for no limit.",
+    },
+    "trustedProxies": {
+      type: "array",
+      description: "Addresses or ranges whose X-Forwarded headers are kept. They are exempt from the connection limit.",
+    },
+    "responseTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      description: "How long an instance may stay silent before or during an HTTP response.",
+    },
+    "idleTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 604800,
+      description: "How long a WebSocket or a TCP connection may stay without traffic.",
+    },
+    "healthHost": {
+      type: "string",
+      description: "The Host header of health checks; empty for the first domain.",
+    },
+    "healthStatus": {
+      type: "string",
+      description: "The statuses that pass a health check, such as 200-399,401.",
+    },
+    "healthIntervalSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 300,
+      description: "The time between the checks of a healthy instance.",
+    },
+    "healthTimeoutSeconds": {
+      type: "integer",
+      minimum: 1,
+      maximum: 60,
+      description: "How long an instance may take to answer a check.",
+    },
+    "stickySessions": {
+      type: "boolean",
+      description: "Whether a cookie keeps each browser on one instance. Only for HTTP.",
+    },
+    "proxyProtocol": {
+      type: "string",
+      enum: ["off","v1","v2"],
+      description: "The PROXY header that gives instances the client's address. Only for TCP.",
+    },
+    "http2": {
+      type: "boolean",
+      description: "Whether the instances speak HTTP/2 without TLS, as gRPC servers do.",
+    },
+    "compression": {
+      type: "boolean",
+      description: "Whether text responses are compressed with gzip. Only for HTTP.",
+    },
+    "accessLog": {
+      type: "boolean",
+      description: "Whether the logs include each request. Only for HTTP.",
+    },
+    "floatingAddress": {
+      type: "string",
+      description: "A free IPv4 address in the workers' subnet that one load balancer holds, and that another takes over when it fails; empty for none.",
+    },
+    "startupTimeoutSeconds": {
+      type: "integer",
+      description: "How long an instance may take from its start to its first passed health check; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "unhealthyTimeoutSeconds": {
+      type: "integer",
+      description: "How long an instance that was healthy may fail its checks before it is replaced; 0 for the default of 120 seconds, or 600 in a cloud.",
+    },
+    "releaseCommand": {
+      type: "string",
+      description: "A command, such as a migration, that runs once in a container of each new version before its first instance starts; empty for none.",
+    },
+    "releaseTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 86400,
+      description: "How long the release command may take, including the download of its image.",
+    },
+    "runTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 604800,
+      description: "How long a run may take, including the download of its image.",
+    },
+    "aliases": {"type":"array","description":"Further host names in its network."},
+    "rollout.mode": {
+      type: "string",
+      enum: ["lazy","rolling"],
+      description: "Whether an update keeps the running instances (lazy) or replaces them (rolling).",
+    },
+    "rollout.maxSurge": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many extra instances may run during an update.",
+    },
+    "rollout.minReady": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "For how many seconds a new instance must be healthy before an old one stops.",
+    },
+    "rollout.canary": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances are replaced before the update pauses; 0 for all.",
+    },
+    "rollout.maxUnavailable": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances may be missing during a rolling update. It must be at least 1 if the surge is 0.",
+    },
+    "rebalance": {
+      type: "boolean",
+      description: "Whether instances are moved to keep them spread over zones and workers.",
+    },
+    "dnsName": {
+      type: "string",
+      description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for its own name.",
+    },
+    "createBastion": {"type":"boolean","description":"Whether the network gets an SSH bastion."},
+    "bastionImage": {
+      type: "string",
+      description: "The bastion's image, which needs OpenSSH; empty for the instances' image.",
+    },
+    "bastionPort": {
+      type: "integer",
+      minimum: 0,
+      maximum: 65535,
+      description: "The worker's port for the bastion; 0 for a free port.",
+    },
+    "rolloutOverride.mode": {
+      type: "string",
+      enum: ["lazy","rolling"],
+      description: "Whether an update keeps the running instances (lazy) or replaces them (rolling).",
+    },
+    "rolloutOverride.maxSurge": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many extra instances may run during an update.",
+    },
+    "rolloutOverride.minReady": {
+      type: "integer",
+      minimum: 0,
+      maximum: 3600,
+      description: "For how many seconds a new instance must be healthy before an old one stops.",
+    },
+    "rolloutOverride.canary": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances are replaced before the update pauses; 0 for all.",
+    },
+    "rolloutOverride.maxUnavailable": {
+      type: "integer",
+      minimum: 0,
+      maximum: 100,
+      description: "How many instances may be missing during a rolling update. It must be at least 1 if the surge is 0.",
+    },
+  },
+  CreateJobRequest: {
+    "name": {
+      type: "string",
+      required: true,
+      description: "A name that no other service, job or cluster has.",
+    },
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
+    "login": {
+      type: "string",
+      description: "The secret with the user name and password for the image's registry; empty for anonymous access. Default: the login of the present image, if that is from the same registry.",
+    },
+    "image": {
+      type: "string",
+      description: "The image of each instance, by name or id, or as a reference to a registry such as nginx:stable.",
+    },
+    "flavor": {
+      type: "string",
+      default: "",
+      description: "A named size of each instance; empty for none. The processors, memory and disk override parts of it.",
+    },
+    "cpuMillis": {
+      type: "integer",
+      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+    },
+    "memoryBytes": {
+      type: "integer",
+      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+    },
+    "diskBytes": {
+      type: "integer",
+      description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "backendNetwork": {
+      type: "string",
+      default: "",
+      description: "The network to attach to. Empty stands for none, and in a cloud for the cloud's default network.",
+    },
+    "keypair": {
+      type: "string",
+      default: "",
+      description: "The keypair that can log in as root; empty for none.",
+    },
+    "capabilities": {
+      type: "array",
+      default: [],
+      description: "Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo.",
+    },
+    "maxProcesses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 4194304,
+      default: 2048,
+      description: "The limit on the processes and threads of a container.",
+    },
+    "entrypoint": {
+      type: "array",
+      default: [],
+      description: "The program that gets the command as its arguments; empty for the image's.",
+    },
+    "runAs": {
+      type: "string",
+      default: "",
+      description: "The user of a container's process, such as www-data or 1000:1000; empty for the image's.",
+    },
+    "workingDirectory": {
+      type: "string",
+      default: "",
+      description: "The directory in which a container's process starts; empty for the image's.",
+    },
+    "sharedMemoryBytes": {
+      type: "integer",
+      default: 0,
+      description: "The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB. In bytes.",
+    },
+    "ulimits": {
+      type: "array",
+      default: [],
+      description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "command": {
+      type: "array",
+      default: [],
+      description: "What a container runs; empty for its image's command.",
+    },
+    "environment": {"type":"object","description":"Variables of a container; null removes one."},
+    "secrets": {
+      type: "object",
+      description: "Names of secrets by the variable or the absolute file path that holds them in a container; null removes one.",
+    },
+    "userData": {
+      type: "string",
+      description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
+    },
+    "zone": {
+      type: "string",
+      default: "",
+      description: "Only workers of this zone run the instances; empty for any zone.",
+    },
+    "shutdownSeconds": {
+      type: "integer",
+      default: 10,
+      description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "volumes": {
+      type: "array",
+      default: [],
+      description: "The volumes to mount. They make a service stateful.",
+    },
+    "together": {
+      type: "string",
+      default: "",
+      description: "Affinity group: its instances share a worker.",
+    },
+    "cron": {
+      type: "string",
+      default: "",
+      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. Only a job has a schedule.",
+    },
+    "runTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 604800,
+      default: 21600,
+      description: "How long a run may take, including the download of its image.",
+    },
+  },
+  UpdateJobRequest: {
+    "name": {"type":"string","description":"A new name."},
+    "labels": {"type":"object","description":"Labels to set; null removes one."},
+    "login": {
+      type: "string",
+      description: "The secret with the user name and password for the image's registry; empty for anonymous access. Default: the login of the present image, if that is from the same registry.",
+    },
+    "image": {
+      type: "string",
+      description: "The image of each instance, by name or id, or as a reference to a registry such as nginx:stable.",
+    },
+    "flavor": {
+      type: "string",
+      description: "A named size of each instance; empty for none. The processors, memory and disk override parts of it.",
+    },
+    "cpuMillis": {
+      type: "integer",
+      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+    },
+    "memoryBytes": {
+      type: "integer",
+      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+    },
+    "diskBytes": {
+      type: "integer",
+      description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "backendNetwork": {
+      type: "string",
+      description: "The network to attach to. Empty stands for none, and in a cloud for the cloud's default network.",
+    },
+    "keypair": {
+      type: "string",
+      description: "The keypair that can log in as root; empty for none.",
+    },
+    "capabilities": {
+      type: "array",
+      description: "Linux capabilities that a container keeps beyond the default: MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo.",
+    },
+    "maxProcesses": {
+      type: "integer",
+      minimum: 1,
+      maximum: 4194304,
+      description: "The limit on the processes and threads of a container.",
+    },
+    "entrypoint": {
+      type: "array",
+      description: "The program that gets the command as its arguments; empty for the image's.",
+    },
+    "runAs": {
+      type: "string",
+      description: "The user of a container's process, such as www-data or 1000:1000; empty for the image's.",
+    },
+    "workingDirectory": {
+      type: "string",
+      description: "The directory in which a container's process starts; empty for the image's.",
+    },
+    "sharedMemoryBytes": {
+      type: "integer",
+      description: "The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB. In bytes.",
+    },
+    "ulimits": {
+      type: "array",
+      description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "command": {
+      type: "array",
+      description: "What a container runs; empty for its image's command.",
+    },
+    "environment": {"type":"object","description":"Variables of a container; null removes one."},
+    "secrets": {
+      type: "object",
+      description: "Names of secrets by the variable or the absolute file path that holds them in a container; null removes one.",
+    },
+    "userData": {
+      type: "string",
+      description: "A start-up script if it begins with #!, otherwise configuration for cloud-init; empty for none.",
+    },
+    "zone": {
+      type: "string",
+      description: "Only workers of this zone run the instances; empty for any zone.",
+    },
+    "shutdownSeconds": {
+      type: "integer",
+      description: "How long a drained instance has between SIGTERM and SIGKILL.",
+    },
+    "volumes": {
+      type: "array",
+      description: "The volumes to mount. They make a service stateful.",
+    },
+    "together": {"type":"string","description":"Affinity group: its instances share a worker."},
+    "cron": {
+      type: "string",
+      description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. Only a job has a schedule.",
+    },
+    "runTimeoutSeconds": {
+      type: "integer",
+      minimum: 5,
+      maximum: 604800,
+      description: "How long a run may take, including the download of its image.",
     },
   },
   AddDomainRequest: {

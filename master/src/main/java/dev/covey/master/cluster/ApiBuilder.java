@@ -227,7 +227,7 @@ public final class ApiBuilder {
         return commands;
     }
 
-    ListHandler lists() {
+    public ListHandler lists() {
         return lists;
     }
 

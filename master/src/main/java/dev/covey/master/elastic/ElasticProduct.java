@@ -19,6 +19,7 @@ import dev.covey.master.elastic.balancers.ElasticServiceNames;
 import dev.covey.master.elastic.balancers.LoadBalancerAssignments;
 import dev.covey.master.elastic.balancers.LoadBalancerKind;
 import dev.covey.master.elastic.balancers.MemberPortAssigner;
+import dev.covey.master.elastic.clusters.ApplicationEndpoints;
 import dev.covey.master.elastic.clusters.DeployJob;
 import dev.covey.master.elastic.clusters.ElasticClusterApi;
 import dev.covey.master.elastic.clusters.ElasticClusterHandler;
@@ -41,6 +42,7 @@ import dev.covey.master.elastic.openstack.StackController;
 import dev.covey.master.elastic.openstack.StackEffect;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.elastic.openstack.StackReconciler;
+import dev.covey.master.elastic.settings.ApplicationKind;
 import dev.covey.master.elastic.workers.ElasticWorkerController;
 import dev.covey.master.elastic.workers.ElasticWorkerJoinJob;
 import dev.covey.master.elastic.workers.ElasticWorkerLeaveJob;
@@ -76,8 +78,11 @@ public record ElasticProduct() implements Product {
         StoreSealer seals = api.seals();
         var clouds = new StackEffectHandler(
                 new StackReconciler(api.dependencies().machine().clock()), seals::open);
-        new ElasticClusterApi(executor, new ElasticClusterHandler(executor, api.kinds(), seals, clouds, api.ids()))
-                .addTo(api);
+        var handler = new ElasticClusterHandler(executor, api.kinds(), seals, clouds, api.ids());
+        new ElasticClusterApi(executor, handler).addTo(api);
+        for (ApplicationKind kind : ApplicationKind.values()) {
+            api.add(new ApplicationEndpoints(kind, executor, api.lists(), handler).endpoints());
+        }
         api.add(new ElasticMetricsEndpoint(executor, api.dependencies().archive()).endpoint());
         api.add(new DomainEndpoints(api.reader(), api.kinds(), seals, api.ids()).endpoints());
         api.add(new CloudEndpoints(executor, api.kinds(), seals, clouds, api.ids()).endpoints());

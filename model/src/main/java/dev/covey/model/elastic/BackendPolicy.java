@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * How the load balancers of an elastic cluster check its instances, connect to them and treat their responses.
  *
- * @param healthHost The Host header of health checks; empty for the cluster's first domain.
+ * @param healthHost The Host header of health checks; empty for the first domain.
  * @param healthStatus The statuses that pass a health check, such as 200-399,401.
  * @param healthIntervalSeconds The time between the checks of a healthy instance.
  * @param healthTimeoutSeconds How long an instance may take to answer a check.
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param proxyProtocol The PROXY header that gives instances the client's address. Only for TCP.
  * @param http2 Whether the instances speak HTTP/2 without TLS, as gRPC servers do.
  * @param compression Whether text responses are compressed with gzip. Only for HTTP.
- * @param accessLog Whether the cluster's logs include each request. Only for HTTP.
+ * @param accessLog Whether the logs include each request. Only for HTTP.
  */
 @Copyable
 public record BackendPolicy(

@@ -270,7 +270,7 @@ public record ElasticSpec(
      * @param instancePort The port that each instance listens on; 0 for the load balancers' port.
      * @param protocol Whether each request (http) or each connection (tcp) is balanced.
      * @param healthPath The HTTP path of health checks, such as /health; empty to only connect.
-     * @param tlsPort The port that serves TLS once the cluster has a domain with a certificate.
+     * @param tlsPort The port that serves TLS once there is a domain with a certificate.
      * @param onlyTls Whether plain HTTP is redirected to the TLS port.
      * @param drainSeconds How long requests may take to finish before an instance or a load balancer stops.
      * @param clients what load balancers on workers accept from clients
@@ -327,8 +327,7 @@ public record ElasticSpec(
                     "healthPath",
                     "cannot be set with protocol tcp.");
             FieldChecks.port("tlsPort", tlsPort);
-            FieldChecks.require(
-                    port != tlsPort, "tlsPort", "cannot be " + tlsPort + ", which is the cluster's plain port.");
+            FieldChecks.require(port != tlsPort, "tlsPort", "cannot be " + tlsPort + ", which is the plain port.");
             FieldChecks.require(!onlyTls || protocol == Protocol.HTTP, "onlyTls", "cannot be used with protocol tcp.");
             FieldChecks.range("drainSeconds", drainSeconds, 0, 3600);
             backend.checkFits(protocol == Protocol.HTTP, healthPath);

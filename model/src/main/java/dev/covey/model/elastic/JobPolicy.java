@@ -7,8 +7,8 @@ import dev.covey.model.Setting;
  * When an elastic cluster runs its command to the end, instead of keeping instances running.
  *
  * @param job Whether the cluster has no lasting instances, and runs only on request or on its schedule.
- * @param cron When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. It makes the
- *     cluster a job.
+ * @param cron When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. Only a job has
+ *     a schedule.
  * @param runTimeoutSeconds How long a run may take, including the download of its image.
  */
 public record JobPolicy(

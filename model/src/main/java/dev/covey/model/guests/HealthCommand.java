@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A health check that runs inside each instance of an elastic cluster, like an image's HEALTHCHECK.
  *
- * @param healthCommand A command that exits with 0 while an instance is healthy. If it is empty, a cluster without a
+ * @param healthCommand A command that exits with 0 while an instance is healthy. If it is empty, a service without a
  *     port uses the HEALTHCHECK of a pulled image; 'none' turns that off.
  * @param healthCommandIntervalSeconds The time between its runs in a healthy instance.
  * @param healthCommandTimeoutSeconds How long the health command may take.

@@ -74,7 +74,7 @@ public record FloatingAddresses(Resources resources) {
             if (clashes && !other.id().equals(cluster)) {
                 throw CommandPreconditions.conflict(
                         "address_in_use",
-                        "Cluster '%s' has the floating address %s. Share it, or choose one that ends in another number."
+                        "Service '%s' has the floating address %s. Share it, or choose one that ends in another number."
                                 .formatted(other.name(), taken));
             }
         }

@@ -124,7 +124,7 @@ public record SiteDirectory(Resources resources) {
                 .filter(each -> isOnHttpPort(each) && domainsOf(each.id()).isEmpty())
                 .flatMap(this::defaultSiteOtherThan)
                 .map(other -> "Requests on port 80 that match no domain go to '%s'.".formatted(other.name())
-                        + " Give this cluster a domain with 'covey cluster domain add'.");
+                        + " Give this service a domain with 'covey service domain add'.");
     }
 
     /** The default site is the oldest cluster on port 80 that has no domain. */

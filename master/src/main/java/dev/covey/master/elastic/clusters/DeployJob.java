@@ -95,7 +95,7 @@ public record DeployJob(ImagePullJob images, RolloutJob rollout, JobCommandRunne
                         != write.revision().orElseThrow()) {
             throw CommandPreconditions.conflict(
                     "superseded",
-                    "The cluster was changed after this deploy began. Repeat the request to deploy anyway.");
+                    "Another change was made after this deploy began. Repeat the request to deploy anyway.");
         }
         CommandPlan plan = write.command(seals).plan(context);
         TARGETS.forEach(kind -> plan.builder().expectUnchanged(Key.specPrefix(kind)));

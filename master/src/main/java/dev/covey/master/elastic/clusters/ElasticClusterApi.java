@@ -36,7 +36,6 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -57,7 +56,9 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
                         EndpointDoc.Payload.of(CreateClusterRequest.class),
                         202,
                         EndpointDoc.Payload.of(OperationView.class)),
-                call -> call.request().json().has("image") ? Optional.of(handler.create(call)) : Optional.empty());
+                call -> call.request().json().has("image")
+                        ? Optional.of(handler.create(call, call.request().json()))
+                        : Optional.empty());
         api.extend(
                 RequestMethod.PATCH,
                 FleetEndpoints.ONE,
@@ -112,22 +113,11 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
                 new EndpointDoc(
                         TAG,
                         "Runs a command once in a new container of an elastic cluster. The cluster's runs show the outcome.",
-                        EndpointDoc.Payload.of(StartRunRequest.class),
+                        EndpointDoc.Payload.of(ElasticClusterHandler.StartRunRequest.class),
                         201,
                         EndpointDoc.Payload.of(InstanceView.class)),
-                call -> executor.create(
-                        call,
-                        new StartRun(
-                                requireElastic(call).id(),
-                                call.body(StartRunRequest.class).command().orElse(List.of()))));
+                call -> handler.run(call, requireElastic(call).id()));
     }
-
-    /**
-     * The request to run a command.
-     *
-     * @param command The program and its arguments. Default: a job's own command.
-     */
-    record StartRunRequest(Optional<List<String>> command) {}
 
     private Resource<ClusterSpec, ClusterStatus> requireElastic(ApiCall call) {
         return elastic(call)

@@ -44,7 +44,7 @@ import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Handles the {@code /v1/clusters} requests that concern elastic clusters. */
+/** Handles the {@code /v1/clusters} requests that concern elastic clusters, and those for services and jobs. */
 public final class ElasticClusterHandler {
 
     private static final String WORKERS = "workers";
@@ -77,8 +77,8 @@ public final class ElasticClusterHandler {
         this.ids = ids;
     }
 
-    public ApiResponse create(ApiCall call) {
-        ObjectNode json = call.request().json();
+    /** Creates a cluster from the body of a call, to which the caller may have added fields. */
+    public ApiResponse create(ApiCall call, ObjectNode json) {
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
         FieldChecks.require(body.name().isPresent(), "name", "is required.");
         String name = body.name().orElseThrow();
@@ -175,6 +175,13 @@ public final class ElasticClusterHandler {
         return update(
                 call,
                 kinds.requiringTargets(new RollBackElasticCluster(cluster, call.ifMatch(), ids.id(), version, seals)));
+    }
+
+    /** Runs a command once in a new container of the cluster with this id. */
+    public ApiResponse run(ApiCall call, String cluster) {
+        return executor.create(
+                call,
+                new StartRun(cluster, call.body(StartRunRequest.class).command().orElse(List.of())));
     }
 
     private ApiResponse update(ApiCall call, Command command) {
@@ -287,6 +294,13 @@ public final class ElasticClusterHandler {
      * @param version A kept version. Default: the last healthy one before the current version.
      */
     record RollbackRequest(Optional<Integer> version) {}
+
+    /**
+     * The request to run a command.
+     *
+     * @param command The program and its arguments. Default: a job's own command.
+     */
+    record StartRunRequest(Optional<List<String>> command) {}
 
     /**
      * The simulated load in a request.

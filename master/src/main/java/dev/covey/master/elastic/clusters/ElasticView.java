@@ -8,6 +8,7 @@ import dev.covey.master.elastic.balancers.LoadBalancerView;
 import dev.covey.master.elastic.control.RolloutStatus;
 import dev.covey.master.elastic.control.VersionHistory;
 import dev.covey.master.elastic.domains.DomainView;
+import dev.covey.master.elastic.settings.ApplicationKind;
 import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.HeldStack;
@@ -44,6 +45,7 @@ import java.util.function.Predicate;
 /**
  * The settings and state of an elastic cluster as the API returns them.
  *
+ * @param application Whether it is a service or a job; null for cloud servers and VPN workers.
  * @param login The secret that its image was pulled with, if the cluster names a registry; otherwise empty.
  * @param cpuMillis The processor limit of each instance, unless it has a flavor. The same holds for memory and disk.
  * @param version The version that new instances get.
@@ -67,6 +69,7 @@ import java.util.function.Predicate;
  */
 public record ElasticView(
         Provider provider,
+        Optional<ApplicationKind> application,
         String cloud,
         String cloudName,
         @FlattenedFields LaunchFields launch,
@@ -178,6 +181,7 @@ public record ElasticView(
                 spec.member().onWorker().flatMap(member -> member.options().size());
         return new ElasticView(
                 spec.shape().inCloud() ? Provider.OPENSTACK : Provider.WORKERS,
+                ApplicationKind.of(spec.shape()),
                 cloud,
                 context.name(ElasticKinds.CLOUD, cloud),
                 LaunchFields.of(spec.member(), context),

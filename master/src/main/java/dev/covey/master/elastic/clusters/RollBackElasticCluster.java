@@ -54,9 +54,12 @@ public record RollBackElasticCluster(
                         .findFirst()
                         .orElseThrow(() -> CommandPreconditions.conflict(
                                 "no_version",
-                                version.map("The cluster keeps no version %d."::formatted)
+                                version.map(number -> "The %s keeps no version %d."
+                                                        .formatted(
+                                                                current.shape().noun(), number))
                                                 .orElse("No earlier version has been healthy.")
-                                        + " See 'covey cluster history'."));
+                                        + " See 'covey %s history'."
+                                                .formatted(current.shape().noun())));
         return new ChangeElasticCluster(
                         cluster,
                         revision,

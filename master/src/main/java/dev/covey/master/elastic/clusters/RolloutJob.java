@@ -205,7 +205,9 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, InstantSource ti
         long since = clock.nanos();
         while (true) {
             ElasticState state = ElasticState.of(context.resources().view(), cluster)
-                    .orElseThrow(() -> failed("not_found", "The cluster has been deleted."));
+                    .orElseThrow(() -> failed(
+                            "not_found",
+                            "The %s has been deleted.".formatted(spec.shape().noun())));
             boolean listens = !spec.shape().hasWorkerBalancers()
                     || context.resources().list(ElasticKinds.LOAD_BALANCER).stream()
                             .map(Resource::spec)

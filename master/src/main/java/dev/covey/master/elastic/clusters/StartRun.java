@@ -50,23 +50,25 @@ public record StartRun(String cluster, List<String> command) implements Command 
         if (!(spec.shape() instanceof WorkloadShape.Application)
                 || InstanceShape.isMachine(resources, spec.member().onWorker().orElseThrow())) {
             throw CommandPreconditions.conflict(
-                    "not_on_workers",
-                    "Only a cluster that runs an application in containers on workers can run a command.");
+                    "not_on_workers", "Only a service or a job with a container image can run a command.");
         }
         // A second copy of a database would open the files of the first.
         FieldChecks.require(
                 spec.shape() instanceof WorkloadShape.Job || !command.isEmpty(),
                 "command",
-                "is required unless the cluster is a job.");
+                "is required for a service.");
         JobRuns runs = new JobRuns(found, resources, context.now());
         if (runs.running().size() >= MAX_RUNNING) {
             throw CommandPreconditions.conflict(
                     "too_many_runs",
-                    "The cluster is running %d commands already. See 'covey cluster runs'.".formatted(MAX_RUNNING));
+                    "The %1$s is running %2$d commands already. See 'covey %1$s runs'."
+                            .formatted(spec.shape().noun(), MAX_RUNNING));
         }
         var version = runs.releasedVersion()
                 .orElseThrow(() -> CommandPreconditions.conflict(
-                        "not_released", "The cluster's release command has not succeeded yet."));
+                        "not_released",
+                        "The %s's release command has not succeeded yet."
+                                .formatted(spec.shape().noun())));
         TransactionBuilder builder = context.newTransaction().expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER));
         JobRun run = runs.start(context.ids().id(), JobRun.RunTrigger.REQUEST, version, command, builder);
         return CommandPlan.of(builder, new Key(GuestKinds.INSTANCE, run.instance()), "name " + run.name());

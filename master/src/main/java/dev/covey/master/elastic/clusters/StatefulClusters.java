@@ -67,7 +67,7 @@ public final class StatefulClusters {
                                     .allMatch(volume -> volume.spec().holdsData()
                                             || member.spec().mounts(volume.id())),
                     "volumes",
-                    "cannot get a new volume while the cluster has a release command. Roll it out once without the command.");
+                    "cannot get a new volume while the service has a release command. Roll it out once without the command.");
             WorkerInventory.requireRoom(resources, member, template);
         });
     }

@@ -4,6 +4,7 @@ import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.JobRun.RunState;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -46,7 +47,13 @@ public record ReleasePlanner(JobRuns runs, ElasticState state, ReconcileContext 
                 .filter(_ -> blocks(runs.spec(), state))
                 .map(run -> run.state() == RunState.RUNNING
                         ? (run.message() + " " + runs.why(run)).strip()
-                        : run.message() + " To run it again, use 'covey cluster rollout'.");
+                        : run.message() + retryAdvice(runs.spec()));
+    }
+
+    /** Returns the sentence that follows a failure of the release command. {@code covey job} has no roll-outs. */
+    static String retryAdvice(ElasticSpec spec) {
+        return " To run it again, use 'covey %s rollout'."
+                .formatted(spec.shape() instanceof WorkloadShape.Service ? "service" : "cluster");
     }
 
     private static Optional<JobRun> running(ElasticState state) {

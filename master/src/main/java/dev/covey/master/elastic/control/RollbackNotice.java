@@ -37,31 +37,33 @@ public final class RollbackNotice {
             Resource<InstanceSpec, InstanceStatus> instance) {
         String image = image(resources, refused.member());
         String example = example(resources, instance);
+        String noun = refused.shape().noun();
         if (restored.isEmpty()) {
-            return "The cluster does not work with image '%s': %s. It keeps trying until you change or delete it.%s"
-                    .formatted(image, cause, example);
+            return "The %s does not work with image '%s': %s. It keeps trying until you change or delete it.%s"
+                    .formatted(noun, image, cause, example);
         }
         if (SecretBinding.isRotated(restored.get(), refused.member())) {
             return ("The update with image '%s' and a secret's new value was rolled back: %s."
-                            + " The cluster keeps image '%s' and the old value until its next roll-out.%s")
-                    .formatted(image, cause, image(resources, restored.get()), example);
+                            + " The %s keeps image '%s' and the old value until its next roll-out.%s")
+                    .formatted(image, cause, noun, image(resources, restored.get()), example);
         }
-        return "The update with image '%s' was rolled back: %s. The cluster keeps %s.%s"
-                .formatted(image, cause, kept(resources, refused, restored.get()), example);
+        return "The update with image '%s' was rolled back: %s. The %s keeps %s.%s"
+                .formatted(image, cause, noun, kept(resources, refused, restored.get()), example);
     }
 
     /** Describes a version whose release command has failed. */
     static String message(Resources resources, ElasticSpec refused, Optional<InstanceSpec> restored, JobRun run) {
         if (restored.isEmpty()) {
-            return run.message() + " To run it again, use 'covey cluster rollout'.";
+            return run.message() + ReleasePlanner.retryAdvice(refused);
         }
         String logs = run.node().isEmpty()
                 ? ""
                 : " See 'covey instance logs %s'.".formatted(ShellWords.lastArgument(run.name()));
-        return "%s The update with image '%s' was rolled back, and the cluster keeps %s.%s"
+        return "%s The update with image '%s' was rolled back, and the %s keeps %s.%s"
                 .formatted(
                         run.message(),
                         image(resources, refused.member()),
+                        refused.shape().noun(),
                         kept(resources, refused, restored.get()),
                         logs);
     }

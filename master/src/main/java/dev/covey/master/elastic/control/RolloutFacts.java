@@ -119,8 +119,8 @@ record RolloutFacts(
                         .formatted(RolloutStatus.progressTimeout(spec).toMinutes(), noun, why)
                         .strip();
             case PAUSED ->
-                "%d of %s updated. 'covey cluster rollout' replaces the others."
-                        .formatted(updated(), ElasticStatusBuilder.instancesAre(state.size()));
+                "%d of %s updated. 'covey %s rollout' replaces the others."
+                        .formatted(updated(), ElasticStatusBuilder.instancesAre(state.size()), noun);
             case DEFERRED -> "Only instances created from now on use the new settings. " + why;
             case BLOCKED ->
                 "Instance '%1$s' is stopped. It gets this version after 'covey instance start %1$s'."
@@ -146,9 +146,10 @@ record RolloutFacts(
         return state.progress().filter(last -> last.version() == version);
     }
 
-    /** Even a lazy cluster replaces the instances that have an old value of a secret. */
+    /** A job has no instances to keep. Even a lazy cluster replaces those that have an old value of a secret. */
     private boolean isLazy() {
         return spec.rollout().mode() == RolloutPolicy.Mode.LAZY
+                && !(spec.shape() instanceof WorkloadShape.Job)
                 && state.proven()
                         .filter(proven -> !SecretBinding.isRotated(proven.member(), spec.member()))
                         .isPresent();

@@ -120,8 +120,8 @@ record AddDomain(
         ElasticSpec elastic = ElasticSpec.of(owner.spec())
                 .filter(each -> each.shape().hasWorkerBalancers())
                 .orElseThrow(() -> CommandPreconditions.conflict(
-                        "not_on_workers", "Only an elastic cluster with load balancers can have domains."));
-        FieldChecks.require(request.port().orElse(0) == 0, "port", "is only for an instance. A cluster has its own.");
+                        "not_on_workers", "Only a service with a port can have domains."));
+        FieldChecks.require(request.port().orElse(0) == 0, "port", "is only for an instance. A service has its own.");
         DomainSpec domain = secured(unsecured(owner.id(), "", 0), resources, now);
         new DomainRules(resources).check(address.toString(), domain, elastic.listener());
         new SiteRules(resources).check(owner.id(), elastic, true);
@@ -132,8 +132,7 @@ record AddDomain(
         var owner = resources.find(GuestKinds.INSTANCE, request.instance().orElseThrow());
         if (owner.spec().owner().isPresent()) {
             throw CommandPreconditions.conflict(
-                    "owned",
-                    "'%s' belongs to an elastic cluster. Add the domain to the cluster.".formatted(owner.name()));
+                    "owned", "'%s' belongs to a service. Add the domain to the service.".formatted(owner.name()));
         }
         DomainSpec domain = secured(unsecured("", owner.id(), port(owner)), resources, now);
         new DomainRules(resources).check(address.toString(), domain, InstanceSitePlanner.listener(domain));

@@ -27,12 +27,12 @@ record DomainRules(Resources resources) {
         require(
                 domain.acme().isEmpty() || ports.http(),
                 "no_http",
-                "The ACME challenge for '%s' needs the shared port 80, which this cluster does not use.".formatted(name)
+                "The ACME challenge for '%s' needs the shared port 80, which this service does not use.".formatted(name)
                         + " Use TLS port 443, or provide a certificate with --cert and --key.");
         require(
                 !domain.passthrough() || (!http && ports.tls()),
                 "no_passthrough",
-                "Pass-through for '%s' needs a cluster with protocol tcp and TLS port 443.".formatted(name));
+                "Pass-through for '%s' needs a service with protocol tcp and TLS port 443.".formatted(name));
         require(
                 address.path().isEmpty() || (http && ports.tls()),
                 "no_paths",

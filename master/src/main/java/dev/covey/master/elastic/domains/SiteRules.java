@@ -35,7 +35,7 @@ public record SiteRules(Resources resources) {
                     !(spec.shape() instanceof WorkloadShape.Application)
                             || new SiteDirectory(resources).domainsOf(cluster).isEmpty(),
                     "port",
-                    "is required while the cluster has domains. Delete them first.");
+                    "is required while the service has domains. Delete them first.");
             return;
         }
         var domains = new SiteDirectory(resources).domainsOf(cluster);

@@ -37,10 +37,10 @@ import tools.jackson.databind.node.ObjectNode;
  * The settings of an elastic cluster. The API's requests and the command line's options are derived from this record
  * and its parts. Most parts are stored and shown as they are, so a new field in one of them needs no further code.
  *
- * @param aliases Further host names of the cluster in its network.
+ * @param aliases Further host names in its network.
  * @param rollout How instances are replaced after a change, unless a roll-out has settings of its own.
  * @param rebalance Whether instances are moved to keep them spread over zones and workers.
- * @param dnsName A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name.
+ * @param dnsName A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for its own name.
  */
 public record ElasticSettings(
         @FlattenedFields InstanceTemplate template,
@@ -63,7 +63,7 @@ public record ElasticSettings(
      * The SSH bastion of the instances' network.
      *
      * @param createBastion Whether the network gets an SSH bastion.
-     * @param bastionImage The bastion's image, which needs OpenSSH; empty for the cluster's image.
+     * @param bastionImage The bastion's image, which needs OpenSSH; empty for the instances' image.
      * @param bastionPort The worker's port for the bastion; 0 for a free port.
      */
     public record BastionSettings(
@@ -237,17 +237,17 @@ public record ElasticSettings(
                 before.map(old -> (old.shape() instanceof WorkloadShape.Job) == jobs.job())
                         .orElse(true),
                 "job",
-                "cannot be changed, and only a job has a schedule. Create another cluster instead.");
+                "cannot be changed, and only a job has a schedule. Create a new service or job instead.");
         FieldChecks.require(
                 scale.maxSize() == 1 || !(template.stateful() || jobs.job()),
                 "maxSize",
                 jobs.job()
                         ? "must be 1 for a job."
-                        : "must be 1 for a stateful cluster, such as one with volumes or host ports.");
+                        : "must be 1 for a stateful service, such as one with volumes or host ports.");
         FieldChecks.require(
                 listener.port() != 0 || servesVpn() || scale.metric() == ScalingPolicy.Metric.CPU,
                 "scaleBy",
-                "must be cpu for a cluster without a port.");
+                "must be cpu for a service without a port.");
         for (PublishedPort port : template.hostPorts()) {
             FieldChecks.require(!jobs.job(), "hostPorts", "cannot be set for a job.");
             FieldChecks.require(

@@ -46,11 +46,11 @@ import java.util.Optional;
  * @param diskBytes What each instance may write. Without a flavor there is no limit.
  * @param zone Only workers of this zone run the instances; empty for any zone.
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
- * @param volumes The volumes to mount. They make the cluster stateful.
+ * @param volumes The volumes to mount. They make a service stateful.
  * @param hostPorts Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They
- *     make the cluster stateful.
+ *     make a service stateful.
  * @param stateful Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and
- *     its image's VOLUME. A new cluster of one instance is stateful by default if its pulled image has a VOLUME.
+ *     its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.
  * @param together Affinity group: its instances share a worker.
  */
 public record InstanceTemplate(
@@ -89,7 +89,10 @@ public record InstanceTemplate(
 
     public InstanceTemplate {
         stateful |= !volumes.isEmpty() || !hostPorts.isEmpty();
-        FieldChecks.require(stateful || together.isEmpty(), "together", "can be set only for a stateful cluster.");
+        FieldChecks.require(
+                stateful || together.isEmpty(),
+                "together",
+                "can be set only for a stateful service, or a job with volumes.");
     }
 
     /** Refuses what only the containers of an application can have. */

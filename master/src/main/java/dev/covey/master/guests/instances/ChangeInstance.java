@@ -13,6 +13,8 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.guests.CloudServerSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
@@ -43,7 +45,7 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
                 yield changed(context.resources(), old.narrowedTo(onWorker), builder);
             }
             case CloudServerSpec server when settings.equals(before) -> server;
-            case CloudServerSpec _ -> throw owned(old);
+            case CloudServerSpec _ -> throw owned(context.resources(), old);
         };
         if (write.gives("running") && MemberRequests.isBalanced(context.resources(), spec)) {
             spec = MemberRequests.running(old, spec.running(), context);
@@ -54,10 +56,16 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
         return spec;
     }
 
-    static ProblemException owned(Resource<?, ?> instance) {
+    static ProblemException owned(Resources resources, Resource<? extends InstanceSpec, ?> instance) {
+        String noun = instance.spec()
+                .owner()
+                .flatMap(owner -> resources.get(CoreKinds.CLUSTER, owner.cluster()))
+                .flatMap(cluster -> ElasticSpec.of(cluster.spec()))
+                .map(spec -> spec.shape().noun())
+                .orElse("cluster");
         return CommandPreconditions.conflict(
                 "owned",
-                "Instance '%s' belongs to an elastic cluster. Use 'covey cluster update'.".formatted(instance.name()));
+                "Instance '%s' belongs to a %s. Use 'covey %s update'.".formatted(instance.name(), noun, noun));
     }
 
     private WorkerInstanceSpec changed(
@@ -69,7 +77,7 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
             return next;
         }
         if (next.owner().isPresent()) {
-            throw owned(old);
+            throw owned(resources, old);
         }
         if (next.kind() != old.spec().kind()
                 && old.status()

@@ -104,9 +104,9 @@ public final class MemberRequests {
     }
 
     /** Refuses to change the settings of an instance that gets them from its cluster. */
-    public static void requireStandalone(Resource<? extends InstanceSpec, ?> instance) {
+    public static void requireStandalone(Resources resources, Resource<? extends InstanceSpec, ?> instance) {
         if (instance.spec().owner().isPresent()) {
-            throw ChangeInstance.owned(instance);
+            throw ChangeInstance.owned(resources, instance);
         }
     }
 }

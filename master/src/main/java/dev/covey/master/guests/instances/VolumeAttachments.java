@@ -150,8 +150,13 @@ public final class VolumeAttachments {
             if (templates.flatMap(each -> each.onWorker().stream()).anyMatch(each -> each.mounts(volume.id()))) {
                 throw CommandPreconditions.conflict(
                         "in_use",
-                        "Volume '%s' belongs to cluster '%s'. Roll the cluster out without it first."
-                                .formatted(volume.name(), cluster.name()));
+                        "Volume '%s' belongs to %s '%s'. Deploy a version without it first."
+                                .formatted(
+                                        volume.name(),
+                                        ElasticSpec.of(cluster.spec())
+                                                .map(spec -> spec.shape().noun())
+                                                .orElse("cluster"),
+                                        cluster.name()));
             }
         }
     }

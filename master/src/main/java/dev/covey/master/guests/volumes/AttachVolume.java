@@ -51,7 +51,7 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
         var instance = resources.find(GuestKinds.WORKER_INSTANCE, request.instance());
         // A member of an elastic cluster may be a node, whose programs a volume could replace.
         instance.spec().owner().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
-        MemberRequests.requireStandalone(instance);
+        MemberRequests.requireStandalone(context.resources(), instance);
         instance.status()
                 .filter(status -> status.state() == InstanceStatus.State.BLOCKED)
                 .ifPresent(status -> {

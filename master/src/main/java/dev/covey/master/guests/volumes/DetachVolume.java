@@ -42,7 +42,7 @@ public record DetachVolume(String volume) implements Command {
         TransactionBuilder builder = context.newTransaction();
         var users = found.users(context.resources());
         users.forEach(instance -> {
-            MemberRequests.requireStandalone(instance);
+            MemberRequests.requireStandalone(context.resources(), instance);
             InstanceOptions options = instance.spec().options();
             if (options.rootVolume().equals(Optional.of(found.id()))) {
                 throw CommandPreconditions.conflict(

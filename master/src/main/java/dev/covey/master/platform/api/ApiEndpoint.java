@@ -93,8 +93,8 @@ public record ApiEndpoint(
         if (route.method() == RequestMethod.DELETE || action.equals("delete")) {
             return TokenScope.Verb.DELETE;
         }
-        boolean creates =
-                route.method() == RequestMethod.POST && route.template().endsWith("/" + doc.tag());
+        boolean creates = doc.has(EndpointDoc.Trait.CREATING)
+                || (route.method() == RequestMethod.POST && route.template().endsWith("/" + doc.tag()));
         return creates || action.equals("create") ? TokenScope.Verb.CREATE : TokenScope.Verb.UPDATE;
     }
 

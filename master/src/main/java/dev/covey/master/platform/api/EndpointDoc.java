@@ -29,6 +29,8 @@ public record EndpointDoc(
     public enum Trait {
         /** Its handler honours {@code If-Match}. */
         CONDITIONAL,
+        /** It creates a resource of its tag's kind, although its path ends in another word. */
+        CREATING,
         /** It writes, but has no dry run. */
         NO_PLAN,
         /** It answers a dry run with its usual response, not with a {@link PlanView}. */
@@ -69,6 +71,11 @@ public record EndpointDoc(
     /** Returns a copy with {@link Trait#CONDITIONAL}. */
     public EndpointDoc conditional() {
         return with(Trait.CONDITIONAL);
+    }
+
+    /** Returns a copy with {@link Trait#CREATING}. */
+    public EndpointDoc creating() {
+        return with(Trait.CREATING);
     }
 
     /** Returns a copy with {@link Trait#NO_PLAN}. */

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 public final class HttpErrors {
 
     static final String NO_SUCH_PATH = "no_such_path";
+    static final String NOT_FOUND = "not_found";
     static final String METHOD_NOT_ALLOWED = "method_not_allowed";
     static final String UNSUPPORTED_MEDIA_TYPE = "unsupported_media_type";
     static final String TOO_LARGE = "too_large";
@@ -31,6 +32,11 @@ public final class HttpErrors {
     /** Something that is not a resource, such as a file, does not exist. */
     public static ProblemException notFound(String message) {
         return malformed(NO_SUCH_PATH, message);
+    }
+
+    /** A resource does not exist in a collection that shows only a part of its kind. */
+    public static ProblemException noSuchResource(String message) {
+        return malformed(NOT_FOUND, message);
     }
 
     /** The path exists, but not with this method. */

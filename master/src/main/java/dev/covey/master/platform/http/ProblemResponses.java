@@ -110,7 +110,7 @@ public final class ProblemResponses {
 
     private static int status(String code) {
         return switch (code) {
-            case HttpErrors.NO_SUCH_PATH -> 404;
+            case HttpErrors.NOT_FOUND, HttpErrors.NO_SUCH_PATH -> 404;
             case HttpErrors.METHOD_NOT_ALLOWED -> 405;
             case HttpErrors.TOO_LARGE -> 413;
             case HttpErrors.UNSUPPORTED_MEDIA_TYPE -> 415;

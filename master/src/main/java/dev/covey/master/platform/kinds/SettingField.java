@@ -23,11 +23,26 @@ public record SettingField(
         String name, RecordComponent component, Setting setting, JsonNode byDefault, List<SettingField> nested) {
     /** Returns a record's fields in their order, with the fields of each unwrapped part in its place. */
     public static List<SettingField> of(Class<?> record) {
+        List<String> omitted = omittedBy(record);
         return Stream.of(record.getRecordComponents())
                 .flatMap(component -> component.getAccessor().isAnnotationPresent(FlattenedFields.class)
                         ? of(component.getType()).stream()
                         : Stream.of(of(component)))
+                .filter(field -> !omitted.contains(field.name()))
                 .toList();
+    }
+
+    /** Returns the names that a record's {@link OmitsSettings} leaves out; none if it has no such mark. */
+    public static List<String> omittedBy(Class<?> record) {
+        OmitsSettings omits = record.getAnnotation(OmitsSettings.class);
+        return omits == null
+                ? List.of()
+                : Stream.concat(
+                                Stream.of(omits.names()),
+                                Stream.of(omits.parts())
+                                        .flatMap(part -> of(part).stream())
+                                        .map(SettingField::name))
+                        .toList();
     }
 
     private static SettingField of(RecordComponent component) {

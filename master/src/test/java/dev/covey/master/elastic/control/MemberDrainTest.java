@@ -202,7 +202,7 @@ final class MemberDrainTest {
     @Test
     void aMemberCannotBeResizedByItself() {
         assertThatThrownBy(() -> update(members.getFirst(), "{\"cpuMillis\": 500}"))
-                .hasMessageContaining("covey cluster update");
+                .hasMessageContaining("covey service update");
     }
 
     private boolean isInterruptedWithin(String member, int seconds) {

@@ -30,7 +30,7 @@ final class RolloutStatusTest {
             {'image': 'two'}                                    | 30 | 2 | COMPLETE    | 2 | 2 instances are healthy
             {'image': 'two'}                                    | 30 | 1 | COMPLETE    | 0 | healthy
             {'image': 'two', 'releaseCommand': 'migrate'}       | 5  | 2 | RELEASING   | 0 | release command
-            {'image': 'two', 'rollout': {'canary': 1}}          | 30 | 2 | PAUSED      | 1 | 1 of 2 instances are updated
+            {'image': 'two', 'rollout': {'canary': 1}}          | 30 | 2 | PAUSED      | 1 | 1 of 2 instances
             {'image': 'two', 'rollout': {'mode': 'lazy'}}       | 5  | 2 | DEFERRED    | 0 | from now on
             {'image': 'broken', 'startupTimeoutSeconds': 5}     | 20 | 2 | ROLLED_BACK | 0 | was rolled back
             {'image': 'broken'}; {'image': 'two'}               | 1  | 2 | SUPERSEDED  | 0 | A newer change

@@ -109,9 +109,9 @@ final class StatefulClusterTest {
 
     @Test
     void itsVolumeOutlivesItAndCannotBeTakenAway() {
-        assertThatThrownBy(() -> cluster.run(new DeleteVolume("data"))).hasMessageContaining("cluster 'web'");
+        assertThatThrownBy(() -> cluster.run(new DeleteVolume("data"))).hasMessageContaining("service 'web'");
         cluster.pass(10);
-        assertThatThrownBy(() -> cluster.run(new DetachVolume("data"))).hasMessageContaining("elastic cluster");
+        assertThatThrownBy(() -> cluster.run(new DetachVolume("data"))).hasMessageContaining("belongs to a service");
         assertThatThrownBy(() -> cluster.patch("{'maxSize': 2}")).hasMessageContaining("must be 1");
 
         cluster.run(new DeleteElasticCluster("web", OptionalLong.empty()));

@@ -126,6 +126,11 @@ public final class RecordSchemas {
                     ? generator(ResourceList.class).generateSchema(ResourceList.class, type)
                     : generator(type).generateSchema(type);
             unwrap(schema);
+            for (RecordComponent part : type.isRecord() ? type.getRecordComponents() : new RecordComponent[0]) {
+                SettingField.omittedBy(part.getType())
+                        .forEach(omitted ->
+                                schema.withObjectProperty("properties").remove(omitted));
+            }
             if (type.isAnnotationPresent(MergePatch.class)) {
                 schema.remove("required");
             }

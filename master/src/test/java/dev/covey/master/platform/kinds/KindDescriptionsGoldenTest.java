@@ -3,6 +3,7 @@ package dev.covey.master.platform.kinds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.covey.master.elastic.settings.ApplicationKind;
 import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.platform.api.RecordSchemas;
 import dev.covey.master.wiring.ApiFixture;
@@ -32,6 +33,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes and checks the files from which the command line derives its commands. */
 final class KindDescriptionsGoldenTest {
@@ -55,10 +58,26 @@ final class KindDescriptionsGoldenTest {
             }
         }
         check("index.txt", index.toString());
-        // The commands of elastic clusters are written by hand, and only their options are derived.
-        var elastic = new KindDescription(
-                "", List.of(), options(SettingField.of(ElasticSettings.class), ""), List.of(), List.of(), List.of());
-        check("cluster.json", text(Json.tree(elastic)));
+        checkElastic("cluster", ElasticSettings.class);
+        for (ApplicationKind kind : ApplicationKind.values()) {
+            checkElastic(kind.noun(), kind.settings());
+        }
+    }
+
+    /** These commands are written by hand. Only their options are derived, and the groups of those in the help. */
+    private static void checkElastic(String command, Class<?> settings) throws IOException {
+        List<SettingField> fields = SettingField.of(settings);
+        ObjectNode description =
+                Json.tree(new KindDescription("", List.of(), options(fields, ""), List.of(), List.of(), List.of()));
+        ArrayNode groups = description.putArray("groups");
+        for (ElasticOptionGroup group : ElasticOptionGroup.values()) {
+            ArrayNode names = groups.addObject().put("heading", group.heading()).putArray("fields");
+            fields.stream()
+                    .filter(field -> ElasticOptionGroup.of(field) == group)
+                    .map(SettingField::name)
+                    .forEach(names::add);
+        }
+        check(command + ".json", text(description));
     }
 
     /** A misspelled field would only leave its column empty. */
