@@ -4,6 +4,7 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.CommandLineState;
 import dev.covey.cli.command.FieldRefusals;
+import dev.covey.cli.command.OptionListRenderer;
 import dev.covey.cli.command.cluster.RootCommand;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.ProblemException;
@@ -98,6 +99,7 @@ public final class CliFactory {
             }
             addHelp(sub);
         });
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, OptionListRenderer::render);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, HelpExamples::of);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandListRenderer::render);

@@ -88,7 +88,7 @@ record ApplyExecutor(
 
     private Optional<Api.Operation> delete(DeclaredKind kind, JsonNode view) {
         Optional<Api.Operation> operation = operation(client.delete(inventory.path(kind, view)));
-        if (kind == DeclaredKind.CLUSTER) {
+        if (kind.isElastic()) {
             // Its draining instances still use the image and the network, which may be deleted next.
             new InstanceRemoval(client, waiter.timeout())
                     .awaitCluster(Api.Cluster.of(view).id());
@@ -155,7 +155,7 @@ record ApplyExecutor(
             inventory.invalidate(DeclaredKind.CLUSTER);
         }
         String path = inventory.path(kind, view);
-        ObjectNode body = kind == DeclaredKind.CLUSTER ? WorkloadRollouts.rolling(view, patch) : patch;
+        ObjectNode body = kind.isElastic() && kind != DeclaredKind.JOB ? WorkloadRollouts.rolling(view, patch) : patch;
         return inventory.schema(kind).isConditional()
                 ? client.patch(path, body, revision(kind, view))
                 : client.patch(path, body);

@@ -132,14 +132,14 @@ final class ApplyPlanner {
         if (pending.isEmpty()) {
             return tried(manifest, change);
         }
-        if (change.kind() == DeclaredKind.CLUSTER
+        if (change.kind().isElastic()
                 && change.action() instanceof PlannedChange.Create create
                 && OPTIONAL_PARTS.containsAll(pending)
                 && !create.values()
                         .path(Api.CreateClusterRequest.CREATE_BASTION)
                         .asBoolean(false)) {
             ObjectNode rest = create.values().deepCopy().remove(pending);
-            if (pending.contains(Api.CreateClusterRequest.VOLUMES)) {
+            if (pending.contains(Api.CreateClusterRequest.VOLUMES) && change.kind() != DeclaredKind.JOB) {
                 rest.put(Api.CreateClusterRequest.STATEFUL, true);
             }
             var _ = tried(manifest, change.with(new PlannedChange.Create(create.request(), rest), change.fields()));
@@ -229,10 +229,12 @@ final class ApplyPlanner {
 
     /** A dry run does not see earlier changes, which may free a port, put a node into a zone or add a rule's target. */
     private boolean mayPassLater(DeclaredKind kind, CliException refusal) {
-        boolean placed = kind == DeclaredKind.INSTANCE || kind == DeclaredKind.CLUSTER;
+        boolean placed = kind == DeclaredKind.INSTANCE || kind.isElastic();
         return (placed && updated.contains(DeclaredKind.NODE))
                 || (kind == DeclaredKind.FIREWALL && anyCreated && refusal.exit() != ExitCode.USAGE)
-                || (refusal.exit() == ExitCode.CONFLICT && updated.contains(kind));
+                || (refusal.exit() == ExitCode.CONFLICT
+                        && (updated.contains(kind)
+                                || (kind.isElastic() && updated.stream().anyMatch(DeclaredKind::isElastic))));
     }
 
     private void refused(ResourceManifest manifest, CliException refusal) {

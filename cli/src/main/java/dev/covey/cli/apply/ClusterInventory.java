@@ -97,7 +97,7 @@ final class ClusterInventory {
 
     /** Makes the next use of a kind list it again. */
     void invalidate(DeclaredKind kind) {
-        listings.remove(kind);
+        listings.keySet().removeIf(each -> each == kind || (each.isElastic() && kind.isElastic()));
     }
 
     private Listing listing(DeclaredKind kind) {

@@ -15,23 +15,26 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * One run of a command in an elastic cluster, for {@code covey cluster run} and {@code covey apply}. For one thread.
+ * One run of a command in a service or a job, for the {@code run} subcommands and {@code covey apply}. For one thread.
  */
 public final class ClusterRun {
-    private static final String LATE = "The command is still running. See 'covey cluster runs'.";
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private final ApiClient client;
     private final String cluster;
+    private final String late;
     private final Api.Instance container;
 
     /**
      * Starts the run.
      *
      * @param cluster its path in the API
+     * @param noun the command that lists its runs, such as job
      * @param command empty for a job's own command
      */
-    public ClusterRun(ApiClient client, String cluster, List<String> command) {
+    public ClusterRun(ApiClient client, String cluster, String noun, List<String> command) {
+        this.late = "The command is still running. See 'covey %s runs'.".formatted(noun);
         this.client = client;
         this.cluster = cluster;
         this.container = Api.Instance.of(client.post(cluster + ":run", new Api.StartRunRequest().command(command)));
@@ -48,7 +51,7 @@ public final class ClusterRun {
         Thread copying = Thread.startVirtualThread(() -> copyOutput(client.copy(), printer, notes));
         try {
             Api.Elastic.Run ended = outcome(new ApplyWaiter(client, notes, clock, timeout)
-                            .until(cluster, reply -> outcome(reply).isPresent(), LATE))
+                            .until(cluster, reply -> outcome(reply).isPresent(), late))
                     .orElseThrow();
             if (ended.hasExitCode()) {
                 copying.join();
@@ -56,7 +59,7 @@ public final class ClusterRun {
             return ended;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CliException(ExitCode.UNKNOWN, LATE);
+            throw new CliException(ExitCode.UNKNOWN, late);
         } finally {
             copying.interrupt();
         }

@@ -35,6 +35,8 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
     static final DeclaredKind IMAGE = of("image").orElseThrow();
     static final DeclaredKind INSTANCE = of("instance").orElseThrow();
     static final DeclaredKind CLUSTER = of("cluster").orElseThrow();
+    static final DeclaredKind SERVICE = of("service").orElseThrow();
+    static final DeclaredKind JOB = of("job").orElseThrow();
     static final DeclaredKind DOMAIN = of("domain").orElseThrow();
     static final DeclaredKind REPOSITORY = of("repository").orElseThrow();
     static final DeclaredKind FIREWALL = of("firewall").orElseThrow();
@@ -108,11 +110,32 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
 
     @Override
     public int compareTo(DeclaredKind other) {
+        if (isElastic() && other.isElastic()) {
+            return 0; // they keep the order of their files, because they may depend on each other
+        }
         return rank() == other.rank() ? word.compareTo(other.word) : Integer.compare(rank(), other.rank());
     }
 
     private int rank() {
-        return ORDER.indexOf(ORDER.contains(word) ? word : "*");
+        return ORDER.indexOf(isElastic() ? "cluster" : ORDER.contains(word) ? word : "*");
+    }
+
+    /**
+     * Returns whether its resources are elastic clusters. Services, jobs and clusters share their names and their view.
+     */
+    boolean isElastic() {
+        return word.equals("cluster") || word.equals("service") || word.equals("job");
+    }
+
+    /** Returns the narrowest kind whose manifest can declare all settings of an elastic cluster. */
+    static DeclaredKind ofElastic(JsonNode view) {
+        Api.Elastic elastic = Api.Cluster.of(view).elastic();
+        boolean beyondJob = elastic.createBastion()
+                || !elastic.releaseCommand().isEmpty()
+                || (!elastic.together().isEmpty() && elastic.volumes().isEmpty());
+        return of(elastic.application())
+                .filter(kind -> kind != JOB || !beyondJob)
+                .orElse(CLUSTER);
     }
 
     /** Returns whether it has resources with names, instead of being one setting of the cluster. */
@@ -195,6 +218,7 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
                         Api.ApplyFirewallRequest.TIMEOUT_SECONDS,
                         Api.ApplyFirewallRequest.FORCE,
                         Api.ApplyFirewallRequest.SSH);
+            case "service" -> Set.of(Api.UpdateServiceRequest.ROLLOUT_OVERRIDE);
             case "cluster" ->
                 Set.of(
                         Api.CreateClusterRequest.SERVER,
@@ -250,7 +274,7 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
         return switch (word) {
             case "instance" -> List.of("", pointer(Api.Instance.GUEST), pointer(Api.Instance.GUEST, Api.Guest.MACHINE));
             // The cluster of nodes has a field trustedProxies too.
-            case "cluster" -> List.of(pointer(Api.Cluster.ELASTIC), "");
+            case "cluster", "service", "job" -> List.of(pointer(Api.Cluster.ELASTIC), "");
             case "repository" -> List.of("", pointer(Api.Repository.SCHEDULE));
             default -> List.of("");
         };

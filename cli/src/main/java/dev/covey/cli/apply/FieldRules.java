@@ -46,6 +46,7 @@ final class FieldRules {
             Api.CreateSplitListRequest.DOMAINS,
             Api.CreateSplitListRequest.NETWORKS,
             Api.CreateAdminRequest.PLANS,
+            Api.CreateClusterRequest.JOB,
             Api.Cluster.Counts.USERS);
 
     private FieldRules() {}

@@ -158,7 +158,7 @@ public final class ManifestApplier {
                 var order = startOrders.getOrDefault(planned.title(), ComposeProject.StartOrder.NONE);
                 if (afterWorkloads) {
                     workloads.verify();
-                } else if (planned.kind() == DeclaredKind.CLUSTER) {
+                } else if (planned.kind().isElastic()) {
                     workloads.verify(order.after());
                 }
                 ApiClient client = planned.destroys().isEmpty() ? asking : confirmed;
@@ -203,11 +203,12 @@ public final class ManifestApplier {
 
     /** Compares a workload again if a pull has moved the name of an image to new content. */
     private PlannedChange afterPulls(PlannedChange planned, List<ApplyExecutor.Outcome> done) {
-        boolean outdated = (planned.kind() == DeclaredKind.INSTANCE || planned.kind() == DeclaredKind.CLUSTER)
-                && !planned.writes()
-                && done.stream()
-                        .map(ApplyExecutor.Outcome::change)
-                        .anyMatch(change -> change.kind() == DeclaredKind.IMAGE && change.writes());
+        boolean outdated =
+                (planned.kind() == DeclaredKind.INSTANCE || planned.kind().isElastic())
+                        && !planned.writes()
+                        && done.stream()
+                                .map(ApplyExecutor.Outcome::change)
+                                .anyMatch(change -> change.kind() == DeclaredKind.IMAGE && change.writes());
         if (!outdated) {
             return planned;
         }

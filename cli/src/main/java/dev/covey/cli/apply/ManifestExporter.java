@@ -47,9 +47,14 @@ public final class ManifestExporter {
         List<DeclaredKind> named = words.stream().map(ManifestExporter::kind).toList();
         ManifestExporter exporter = new ManifestExporter(client);
         ArrayNode manifests = JsonNodeFactory.instance.arrayNode();
-        DeclaredKind.all().stream()
+        List<DeclaredKind> kinds = DeclaredKind.all().stream()
                 .filter(kind -> named.isEmpty() ? exporter.inventory.reaches(kind) : named.contains(kind))
-                .forEach(kind -> manifests.addAll(exporter.manifests(kind)));
+                .toList();
+        // The list of clusters has the services and the jobs too. A linked cluster of an older release has no other.
+        boolean fromClusters = named.isEmpty() || named.contains(DeclaredKind.CLUSTER);
+        kinds.stream()
+                .filter(kind -> !(fromClusters && kind.isElastic() && kind != DeclaredKind.CLUSTER))
+                .forEach(kind -> manifests.addAll(exporter.manifests(kind, kinds)));
         return manifests;
     }
 
@@ -96,12 +101,20 @@ public final class ManifestExporter {
                 });
     }
 
-    private List<ObjectNode> manifests(DeclaredKind kind) {
+    private List<ObjectNode> manifests(DeclaredKind kind, List<DeclaredKind> wanted) {
         return inventory.all(kind).entrySet().stream()
                 .filter(each -> kind.whyUnmanaged(each.getValue()).isEmpty())
                 .sorted(Map.Entry.comparingByKey())
-                .map(each -> manifest(kind, each.getKey(), each.getValue()))
+                .map(each -> manifest(
+                        kind.isElastic() ? elasticKind(each.getValue(), wanted) : kind, each.getKey(), each.getValue()))
                 .toList();
+    }
+
+    /** An export of only the clusters declares services and jobs as clusters, as it always has. */
+    private static DeclaredKind elasticKind(JsonNode view, List<DeclaredKind> wanted) {
+        return Optional.of(DeclaredKind.ofElastic(view))
+                .filter(wanted::contains)
+                .orElse(DeclaredKind.CLUSTER);
     }
 
     private ObjectNode manifest(DeclaredKind kind, String name, JsonNode view) {

@@ -37,16 +37,37 @@ final class ReferenceCheck {
     boolean prunes(DeclaredKind kind) {
         return prune
                 && declared.containsKey(kind)
+                // Pruning the clusters includes the services and the jobs.
+                && !(kind.isElastic() && kind != DeclaredKind.CLUSTER && declared.containsKey(DeclaredKind.CLUSTER))
                 && kind.isNamed()
                 && !kind.createPaths().isEmpty();
     }
 
     private Set<String> declared(DeclaredKind kind) {
-        return declared.getOrDefault(kind, Set.of());
+        if (!kind.isElastic()) {
+            return declared.getOrDefault(kind, Set.of());
+        }
+        Set<String> names = new HashSet<>();
+        declared.entrySet().stream()
+                .filter(each -> each.getKey().isElastic())
+                .forEach(each -> names.addAll(each.getValue()));
+        return names;
+    }
+
+    /** Refuses a service or a job whose name the files also give to another of the elastic kinds. */
+    private void checkName(ResourceManifest manifest, ManifestErrors errors) {
+        DeclaredKind.all().stream()
+                .filter(other -> other.isElastic()
+                        && manifest.kind().isElastic()
+                        && other.word().compareTo(manifest.kind().word()) < 0)
+                .filter(other -> declared.getOrDefault(other, Set.of()).contains(manifest.name()))
+                .forEach(other -> errors.add(
+                        manifest.place(), "%s is also declared as a %s.".formatted(manifest.title(), other.word())));
     }
 
     /** Reports wrong references, and returns the manifest's fields that name a resource which does not exist yet. */
     Set<String> check(ResourceManifest manifest, ManifestErrors errors) {
+        checkName(manifest, errors);
         Set<String> pending = new HashSet<>();
         for (NamedReference reference : references(manifest)) {
             DeclaredKind kind = reference.kind();
@@ -60,7 +81,9 @@ final class ReferenceCheck {
                 names.addAll(inventory.all(kind).keySet());
                 String hint = ManifestErrors.suggestion(reference.name(), names, "It is not in the files either.");
                 errors.add(manifest.place(reference.field()), "There is no %s. %s".formatted(title, hint));
-            } else if (found.filter(view -> isPruned(kind, view)).isPresent()) {
+            } else if (found.filter(view ->
+                            isPruned(kind, view) || (kind.isElastic() && isPruned(DeclaredKind.ofElastic(view), view)))
+                    .isPresent()) {
                 errors.add(
                         manifest.place(reference.field()),
                         "This needs %s, which --prune would delete. Declare it.".formatted(title));
@@ -97,7 +120,7 @@ final class ReferenceCheck {
 
     /** A cluster may name an image in a registry. */
     private boolean isPulled(ResourceManifest manifest, String field, String name) {
-        return manifest.kind() == DeclaredKind.CLUSTER
+        return manifest.kind().isElastic()
                 && field.equals(Api.CreateClusterRequest.IMAGE)
                 && !declared(DeclaredKind.IMAGE).contains(name)
                 && inventory.isInRegistry(name);

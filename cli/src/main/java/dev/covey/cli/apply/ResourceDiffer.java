@@ -107,7 +107,7 @@ record ResourceDiffer(
     /** Turns an unchanged cluster whose image is in a registry into a request that pulls that image again. */
     PlannedChange pullingAgain(PlannedChange unchanged, JsonNode view) {
         String field = Api.UpdateClusterRequest.IMAGE;
-        boolean pulls = manifest.kind() == DeclaredKind.CLUSTER
+        boolean pulls = manifest.kind().isElastic()
                 && Api.Cluster.of(view).elastic().cloud().isEmpty()
                 && inventory.isInRegistry(resolved(field).asString(""));
         if (!pulls) {

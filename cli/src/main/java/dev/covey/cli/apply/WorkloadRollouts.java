@@ -67,7 +67,7 @@ final class WorkloadRollouts {
                     change.kind().path() + "/" + ApiClient.encodeSegment(change.name()));
             checks.put(change.title(), instance::verify);
             unstarted.add(instance);
-        } else if (change.kind() == DeclaredKind.CLUSTER) {
+        } else if (change.kind().isElastic()) {
             long compared = inventory
                     .find(change.kind(), change.name())
                     .map(view -> Api.Cluster.of(view).elastic().versionJson().asLong())
@@ -116,6 +116,7 @@ final class WorkloadRollouts {
             Api.Elastic.Run ended = new ClusterRun(
                             inventory.client(),
                             inventory.path(job.kind(), cluster(job).json()),
+                            job.kind().word(),
                             List.of())
                     .follow(new InstanceOutputPrinter(log, log), notes, waiter::now, waiter.timeout());
             if (!ended.state().equalsIgnoreCase("succeeded")) {
@@ -126,7 +127,7 @@ final class WorkloadRollouts {
 
     /** Waits for the rollout. It has failed if the version that was compared with the files has been rolled back. */
     private void verifyCluster(PlannedChange change, Optional<Api.Operation> started, long compared) {
-        Optional<Api.Operation> rollout = started.or(() -> resume(cluster(change)));
+        Optional<Api.Operation> rollout = started.or(() -> resume(change.kind(), cluster(change)));
         if (rollout.isPresent()) {
             waiter.note(
                     change.title(),
@@ -143,6 +144,7 @@ final class WorkloadRollouts {
         boolean untested = change.action() instanceof PlannedChange.Update
                 && cluster.elastic().version() == compared;
         awaitHealth(
+                change.kind(),
                 cluster,
                 untested
                         ? REPORT_DELAY
@@ -154,11 +156,11 @@ final class WorkloadRollouts {
     /**
      * Throws unless the cluster has its least number of healthy instances between a delay and its start-up deadline.
      */
-    private void awaitHealth(Api.Cluster cluster, Duration delay) {
+    private void awaitHealth(DeclaredKind kind, Api.Cluster cluster, Duration delay) {
         Instant earliest = waiter.now().plus(delay);
         Instant latest = earliest.plusSeconds(cluster.elastic().startupTimeoutSeconds());
         Api.Cluster last = Api.Cluster.of(waiter.until(
-                inventory.path(DeclaredKind.CLUSTER, cluster.json()),
+                inventory.path(kind, cluster.json()),
                 reply -> {
                     Api.Elastic now = Api.Cluster.of(reply).elastic();
                     boolean draining =
@@ -167,7 +169,7 @@ final class WorkloadRollouts {
                             ? !draining && !waiter.now().isBefore(earliest)
                             : waiter.now().isAfter(latest);
                 },
-                "It is not ready yet. See 'covey cluster show'."));
+                "It is not ready yet. See 'covey %s show'.".formatted(kind.word())));
         if (!isHealthy(last.elastic())) {
             throw new CliException(
                     ExitCode.FAILED, CellFormatter.text(last.status().why()));
@@ -180,16 +182,14 @@ final class WorkloadRollouts {
     }
 
     /** Rolls out what a lazy update, an interrupted run or a secret's new value has left. Writes nothing otherwise. */
-    private Optional<Api.Operation> resume(Api.Cluster cluster) {
-        if (isSettled(cluster.elastic().rolloutStatus())) {
+    private Optional<Api.Operation> resume(DeclaredKind kind, Api.Cluster cluster) {
+        if (kind == DeclaredKind.JOB || isSettled(cluster.elastic().rolloutStatus())) {
             return Optional.empty();
         }
         try {
             return ApplyExecutor.operation(inventory
                     .client()
-                    .patch(
-                            inventory.path(DeclaredKind.CLUSTER, cluster.json()),
-                            rolling(cluster.json(), Json.object())));
+                    .patch(inventory.path(kind, cluster.json()), rolling(cluster.json(), Json.object())));
         } catch (CliException e) {
             // The files declare the version that was restored, so nothing is left to roll out.
             if (e.code().equals("rolled_back")) {

@@ -128,6 +128,7 @@ final class CompletionParser {
             case "ROLE" -> List.of("admin", "viewer", "worker", "master", "master,worker", "witness", "observer");
             case "PATH" -> place.isPositional() ? names(FILES) : List.of();
             case "SHELL" -> List.of("bash", "zsh", "fish");
+            case "NAME" -> place.isPositional() ? applications() : List.of();
             case "KIND" -> ManifestExporter.kinds();
             case "REPOSITORY" -> names(ApiRequests.of("backup-repositories"));
             default ->
@@ -136,6 +137,13 @@ final class CompletionParser {
                         .flatMap(kind -> names(collection(kind)).stream())
                         .toList();
         };
+    }
+
+    /** Services and jobs share their subcommands, and with them the label of the name. */
+    private List<String> applications() {
+        return command.qualifiedName().matches("\\S+ (service|job) (?!create).*")
+                ? names(ApiRequests.of(command.qualifiedName().split(" ", 3)[1] + "s"))
+                : List.of();
     }
 
     private static String collection(Kind kind) {

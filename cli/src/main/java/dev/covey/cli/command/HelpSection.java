@@ -4,6 +4,7 @@ package dev.covey.cli.command;
 public enum HelpSection {
     CLUSTER("Cluster and nodes"),
     VPN("VPN"),
+    APPLICATIONS("Applications"),
     INSTANCES("Instances"),
     ADMINISTRATION("Administration"),
     MACHINE("This machine");

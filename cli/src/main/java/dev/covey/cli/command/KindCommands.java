@@ -100,7 +100,7 @@ public final class KindCommands {
         return kind.word().replace("-", "");
     }
 
-    private static byte[] resource(String name) {
+    static byte[] resource(String name) {
         try (InputStream in = KindCommands.class.getResourceAsStream(DIRECTORY + name)) {
             return Objects.requireNonNull(in, name).readAllBytes();
         } catch (IOException e) {

@@ -8,7 +8,10 @@ import dev.covey.model.KindDescription.Option;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.json.Json;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /** Reads a kind's description from a JSON tree. Starting Jackson's mapper would take longer than the whole command. */
@@ -40,6 +43,17 @@ final class KindDescriptionReader {
                         .valueStream()
                         .map(KindDescriptionReader::note)
                         .toList());
+    }
+
+    /** Returns the fields in each group of the help, by its heading and in the groups' order. */
+    static Map<String, List<String>> groups(byte[] json) {
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        for (JsonNode group : Json.readTree(json).path("groups")) {
+            groups.put(
+                    text(group, "heading"),
+                    group.path("fields").valueStream().map(JsonNode::asString).toList());
+        }
+        return groups;
     }
 
     private static Column column(JsonNode node) {

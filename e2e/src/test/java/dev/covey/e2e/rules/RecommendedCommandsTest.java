@@ -97,7 +97,8 @@ final class RecommendedCommandsTest {
     }
 
     private List<String> errors(String command) {
-        String[] words = WORD.matcher(command)
+        // A message about a service, a job or a cluster starts with its noun. Services have all shared subcommands.
+        String[] words = WORD.matcher(command.replaceFirst("^%(1\\$)?s (?=[a-z])", "service "))
                 .results()
                 .map(MatchResult::group)
                 .takeWhile(END.asMatchPredicate().negate())

@@ -1,12 +1,10 @@
 package dev.covey.cli.command.elastic;
 
 import dev.covey.cli.api.Api;
-import dev.covey.cli.apply.ClusterRun;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
@@ -23,10 +21,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.FieldChecks;
-import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +36,6 @@ import picocli.CommandLine.Parameters;
         subcommands = ClusterDeleteCommand.class,
         description = "Manages this cluster, linked and elastic clusters.")
 public final class ClusterCommands {
-
-    private static final int MAX_LOG_LINES = 100_000;
 
     private final InstantSource clock;
 
@@ -64,7 +57,25 @@ public final class ClusterCommands {
                         .text("ONLINE", cluster.counts().onlineJson())
                         .text("SEEN", seen(cluster))
                         .text("ID", cluster.id()));
-        options.output().list(options.client().list(ApiClient.CLUSTERS), table, "There are no clusters.");
+        Api.ClusterList all = Api.ClusterList.of(options.client().list(ApiClient.CLUSTERS));
+        // Scripts find everything in the document, as they did before there were services and jobs.
+        boolean hides = !options.output().isMachineReadable()
+                && all.items().stream().anyMatch(ClusterCommands::isOnlyApplication);
+        if (hides) {
+            all.items(all.items().stream()
+                    .filter(each -> !isOnlyApplication(each))
+                    .toList());
+        }
+        options.output().list(all, table, "There are no clusters.");
+        if (hides) {
+            options.output().note("For services and jobs, see 'covey service list' and 'covey job list'.");
+        }
+    }
+
+    /** A stateless service with a port scales behind load balancers, so it is an elastic cluster too. */
+    private static boolean isOnlyApplication(Api.Cluster cluster) {
+        Api.Elastic elastic = cluster.elastic();
+        return !elastic.application().isEmpty() && (elastic.stateful() || elastic.port() == 0);
     }
 
     private static String seen(Api.Cluster cluster) {
@@ -114,13 +125,13 @@ public final class ClusterCommands {
 
     @Command(
             name = "create",
-            description =
-                    "Creates an elastic cluster. Its instances run behind a load balancer, on your"
-                            + " workers or in a cloud, and scale with load. Without a port, it is a background worker or a job.")
+            abbreviateSynopsis = true,
+            description = "Creates an elastic cluster. Its instances run behind a load balancer, on your"
+                    + " workers or in a cloud, and scale with load. See also 'covey service' and 'covey job'.")
     void create(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
-            @Mixin ElasticOptions elastic,
+            @Mixin ElasticOptions.OfCluster elastic,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--image",
@@ -142,50 +153,23 @@ public final class ClusterCommands {
                 .image(image)
                 .cloud(cloud)
                 .command(command);
-        awaitRollout(options, follow, options.client().post(ApiClient.CLUSTERS, body));
+        ElasticClient.awaitRollout(options, follow, options.client().post(ApiClient.CLUSTERS, body), clock);
     }
 
     @Command(
             name = "rollout",
-            description = "Starts a rolling update of an elastic cluster. If the new instances do not"
-                    + " become healthy, the update is rolled back. --lazy, --canary, --surge,"
-                    + " --max-unavailable and --min-ready hold for this roll-out only.")
+            abbreviateSynopsis = true,
+            description = "Starts a rolling update of an elastic cluster." + RolloutOptions.DESCRIPTION)
     void rollout(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
             @Mixin OperationFollower follow,
-            @Mixin ElasticOptions elastic,
-            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
-            @Option(
-                            names = "--image",
-                            paramLabel = "IMAGE",
-                            description =
-                                    "Name of an image, or a reference to pull from a registry. Defaults to the present image.")
-                    @Nullable
-                    String image,
-            @Option(names = "--lazy", description = "Keep existing instances; only new ones use the new image.")
-                    boolean lazy,
-            @ApiField("rollout.canary")
-                    @Option(
-                            names = "--canary",
-                            paramLabel = "N",
-                            description = "Replace this many instances, then pause until you repeat the"
-                                    + " command without this option.")
-                    @Nullable
-                    Integer canary) {
-        Api.UpdateClusterRequest body = elastic.body(options).image(image);
-        // The pace holds for this roll-out only. --rollout-mode is about later updates.
-        Api.UpdateClusterRequest.Rollout given = body.rollout();
-        body.object().remove(Api.UpdateClusterRequest.ROLLOUT);
-        if (given.hasMode()) {
-            body.editRollout().mode(given.mode());
-        }
-        if (given.exists()) {
-            body.editRolloutOverride().setAll(given);
-        }
-        body.editRolloutOverride().mode(lazy ? "lazy" : "rolling").canary(canary);
+            @Mixin ElasticOptions.OfCluster elastic,
+            @Mixin RolloutOptions rollout,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
+        Api.UpdateClusterRequest body = rollout.addTo(elastic.body(options));
         ApiClient client = confirm.client(options);
-        awaitRollout(options, follow, client.patch(client.cluster(cluster), body));
+        ElasticClient.awaitRollout(options, follow, client.patch(client.cluster(cluster), body), clock);
     }
 
     @Command(
@@ -204,36 +188,19 @@ public final class ClusterCommands {
                                     "A number from 'covey cluster history'. Defaults to the last healthy version before this one.")
                     @Nullable
                     Integer version) {
-        ApiClient client = options.client();
-        awaitRollout(
-                options,
-                follow,
-                client.post(client.cluster(cluster) + ":rollback", new Api.RollbackRequest().version(version)));
+        ElasticClient.ofCluster(options, cluster).rollBack(follow, version, clock);
     }
 
     @Command(name = "history", description = "Lists the kept versions of an elastic cluster.")
     void history(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
-        TextTable<Api.Version> table = new TextTable<>(
-                Api.Version::of,
-                version -> new TableRow()
-                        .text("VERSION", version.numberJson())
-                        .text("CREATED", CellFormatter.time(version.createdAt()))
-                        .text("STATE", version.state())
-                        .text("IMAGE", version.image())
-                        .text("DIGEST", "%.12s".formatted(version.digest()))
-                        .text(
-                                "CHANGES",
-                                version.hasRollbackTo()
-                                        ? "rollback to " + version.rollbackTo()
-                                        : String.join(", ", CellFormatter.texts(version.changes()))));
-        options.output()
-                .list(OutputPrinter.items(elastic(options, cluster).versionsJson()), table, "It has no version yet.");
+        ElasticClient.ofCluster(options, cluster).history();
     }
 
     @Command(
             name = "run",
+            hidden = true,
             description = "Runs a command once in a new container of an elastic cluster, and exits with its exit code.")
     int run(
             @Mixin GlobalOptions options,
@@ -245,83 +212,22 @@ public final class ClusterCommands {
                             description = "The program and its arguments. Defaults to a job's own command.")
                     @Nullable
                     List<String> command) {
-        Duration timeout = ApiRequests.parseDuration(waiting.timeout);
-        var run = new ClusterRun(
-                options.client(), options.client().cluster(cluster), command == null ? List.of() : command);
-        if (!waiting.wait) {
-            options.output()
-                    .done(
-                            run.container().json(),
-                            "The command runs in '%s'."
-                                    .formatted(
-                                            CellFormatter.text(run.container().name())));
-            return 0;
-        }
-        Api.Elastic.Run ended =
-                run.follow(new InstanceOutputPrinter(System.out, System.err), options.output()::note, clock, timeout);
-        if (!ended.hasExitCode()) {
-            throw new CliException(ExitCode.FAILED, CellFormatter.text(ended.message()));
-        }
-        return ended.exitCodeJson().asInt();
+        return ElasticClient.ofCluster(options, cluster).run(waiting, command, clock);
     }
 
-    @Command(name = "runs", description = "Lists the latest runs of an elastic cluster's commands.")
+    @Command(name = "runs", hidden = true, description = "Lists the latest runs of an elastic cluster's commands.")
     void runs(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
-        TextTable<Api.Elastic.Run> table = new TextTable<>(
-                Api.Elastic.Run::of,
-                run -> new TableRow()
-                        .text("NAME", run.name())
-                        .text("STARTED", CellFormatter.time(run.startedAt()))
-                        .text("TRIGGER", run.trigger())
-                        .text("COMMAND", run.command())
-                        .text("RESULT", run.message()));
-        options.output()
-                .list(OutputPrinter.items(elastic(options, cluster).runsJson()), table, "It has run no command yet.");
-    }
-
-    private static Api.Elastic elastic(GlobalOptions options, String cluster) {
-        Api.Cluster shown = Api.Cluster.of(options.client().get(options.client().cluster(cluster)));
-        if (!shown.hasElastic()) {
-            throw new CliException(ExitCode.CONFLICT, "This cluster is not elastic.");
-        }
-        return shown.elastic();
-    }
-
-    private void awaitRollout(GlobalOptions options, OperationFollower follow, ApiReply answer) {
-        if (Api.Operation.of(answer).hasAttempt()) {
-            follow.await(options, answer, clock);
-            if (!follow.result().isEmpty()) {
-                options.output().note(follow.result());
-            }
-        } else {
-            options.output().done(answer, "There is nothing to replace.");
-        }
+        ElasticClient.ofCluster(options, cluster).runs();
     }
 
     @Command(name = "logs", description = "Prints an elastic cluster's instance logs and access log.")
     int logs(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
-            @Option(
-                            names = {"-f", "--follow"},
-                            description = "Keep printing new lines, also those of instances that start later.")
-                    boolean follow,
-            @Option(
-                            names = "--lines",
-                            paramLabel = "N",
-                            defaultValue = "100",
-                            description = "How many of each instance's last lines (default: ${DEFAULT-VALUE}).")
-                    int lines) {
-        FieldChecks.range("--lines", lines, 0, MAX_LOG_LINES);
-        ClusterLogs logs = new ClusterLogs(
-                options.client(), options.output(), options.client().cluster(cluster));
-        if (!follow) {
-            return logs.print(lines);
-        }
-        logs.follow(lines);
-        return 0;
+            @Mixin ClusterLogOptions asked,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
+        return ElasticClient.ofCluster(options, cluster).logs(asked);
     }
 
     @Command(name = "scale", description = "Sets a fixed size or resumes autoscaling.")
@@ -330,29 +236,17 @@ public final class ClusterCommands {
             @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
             @Parameters(index = "1", paramLabel = "N|auto", description = "Number of instances, or 'auto'.")
                     String size) {
-        if (!size.matches("[1-9][0-9]{0,2}|auto")) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "The size must be a number or auto, not '%s'.".formatted(CellFormatter.quoted(size)));
-        }
-        int fixed = size.equals("auto") ? 0 : Integer.parseInt(size);
-        ApiClient client = options.client();
-        options.output()
-                .done(
-                        client.patch(client.cluster(cluster), new Api.UpdateClusterRequest().fixedSize(fixed)),
-                        fixed == 0
-                                ? "Cluster '%s' scales automatically.".formatted(cluster)
-                                : "Cluster '%s' is scaling to %s."
-                                        .formatted(cluster, PluralForms.count(fixed, "instance")));
+        ElasticClient.ofCluster(options, cluster).scale(size);
     }
 
     @Command(
             name = "simulate",
+            abbreviateSynopsis = true,
             description = "Simulates autoscaling under a given load. You can try other settings too;"
                     + " nothing is changed.")
     void simulate(
             @Mixin GlobalOptions options,
-            @Mixin ElasticOptions elastic,
+            @Mixin ElasticOptions.OfCluster elastic,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
             @Option(
                             names = "--load",
@@ -452,10 +346,10 @@ public final class ClusterCommands {
                                 .formatted(cluster, forget ? "forgotten" : "archived"));
     }
 
-    @Command(name = "update", description = "Updates this cluster or an elastic cluster.")
+    @Command(name = "update", abbreviateSynopsis = true, description = "Updates this cluster or an elastic cluster.")
     void update(
             @Mixin GlobalOptions options,
-            @Mixin ElasticOptions elastic,
+            @Mixin ElasticOptions.OfCluster elastic,
             @Mixin ExposureOptions exposure,
             @Mixin BrandingOptions branding,
             @Mixin FailoverOptions failover,
@@ -505,15 +399,9 @@ public final class ClusterCommands {
         exposure.addTo(body);
         branding.addTo(body);
         failover.addTo(body);
-        ApiClient client = confirm.client(options);
-        String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
-        if (plan) {
-            options.output().plan(client.patch(path + "?plan=true", body));
-            return;
-        }
-        ApiReply answer = client.patch(path, body);
-        boolean started = Api.Operation.of(answer).hasAttempt();
-        options.output()
-                .done(answer, ClusterUpdateReport.of(Api.Cluster.of(started ? client.get(path) : answer), started));
+        ElasticClient target = cluster == null
+                ? new ElasticClient(options, "cluster", "", ApiRequests.cluster())
+                : ElasticClient.ofCluster(options, cluster);
+        target.update(body, confirm, plan);
     }
 }

@@ -33,13 +33,15 @@ final class ClusterLogs {
 
     private final ApiClient client;
     private final OutputPrinter output;
+    private final String noun;
     private final String path;
     private volatile Set<String> present = Set.of();
 
     private record Line(boolean error, String text) {}
 
-    /** Creates the printer for the cluster at this API path. */
-    ClusterLogs(ApiClient client, OutputPrinter output, String path) {
+    /** Creates the printer for the service, job or cluster at this API path. */
+    ClusterLogs(ApiClient client, OutputPrinter output, String noun, String path) {
+        this.noun = noun;
         this.client = client;
         this.output = output;
         this.path = path;
@@ -75,7 +77,7 @@ final class ClusterLogs {
                 instances = sources();
             } catch (CliException e) {
                 if (e.exit() == ExitCode.NOT_FOUND) {
-                    output.note("The cluster is deleted.");
+                    output.note("The %s is deleted.".formatted(noun));
                     return;
                 }
                 if (e.exit() != ExitCode.UNAVAILABLE && e.exit() != ExitCode.UNKNOWN) {

@@ -5,9 +5,25 @@ import dev.covey.cli.output.ResourceColumns;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.ValueFormat;
 import java.util.List;
+import java.util.Set;
 
-/** Chooses what {@code covey cluster show} prints. An elastic cluster has little in common with one made of nodes. */
+/**
+ * Chooses what the {@code show} subcommands of clusters, services and jobs print. An elastic cluster has little in
+ * common with one made of nodes.
+ */
 public final class ClusterSummary {
+
+    /** The columns that would show a job's unused defaults. */
+    private static final Set<String> NOT_FOR_JOBS = Set.of(
+            "Size",
+            "Runs in",
+            "Updates",
+            "Scaling",
+            "Fixed size",
+            "Rollout",
+            "Rollout state",
+            "Timeouts",
+            "Health check");
 
     private ClusterSummary() {}
 
@@ -18,7 +34,13 @@ public final class ClusterSummary {
                         Column.of("State", "status.state"),
                         Column.of("Why", "status.why"),
                         Column.of("Warnings", "status.warnings")))
-                .and(cluster.hasElastic() ? elastic() : ofNodes());
+                .and(
+                        cluster.hasElastic()
+                                ? elastic().stream()
+                                        .filter(column ->
+                                                !cluster.elastic().job() || !NOT_FOR_JOBS.contains(column.heading()))
+                                        .toList()
+                                : ofNodes());
     }
 
     private static List<Column> ofNodes() {

@@ -9,7 +9,6 @@ import java.util.List;
 /** Says which instances have a cluster's settings after {@code covey cluster update}, and how the others get them. */
 final class ClusterUpdateReport {
 
-    private static final String UPDATED = "The cluster is updated.";
     private static final int NAMES_SHOWN = 5;
 
     private ClusterUpdateReport() {}
@@ -17,10 +16,12 @@ final class ClusterUpdateReport {
     /**
      * Returns the report.
      *
+     * @param noun the command that the user has run, such as service
      * @param cluster as it is after the update
      * @param newVersion whether the update has changed what instances are made of
      */
-    static String of(Api.Cluster cluster, boolean newVersion) {
+    static String of(String noun, Api.Cluster cluster, boolean newVersion) {
+        String updated = "The %s is updated.".formatted(noun);
         Api.Elastic elastic = cluster.elastic();
         List<Api.Elastic.Instance> all = elastic.instances();
         List<String> outdated = all.stream()
@@ -28,7 +29,7 @@ final class ClusterUpdateReport {
                 .map(instance -> CellFormatter.text(instance.name()))
                 .toList();
         if (outdated.isEmpty()) {
-            return UPDATED;
+            return updated;
         }
         String names = String.join(", ", outdated.subList(0, Math.min(NAMES_SHOWN, outdated.size())))
                 + (outdated.size() > NAMES_SHOWN ? ", …" : "");
@@ -40,16 +41,16 @@ final class ClusterUpdateReport {
                         names,
                         outdated.size() == 1 ? "keeps" : "keep");
         String release = newVersion && !elastic.releaseCommand().isEmpty() ? " The release command runs first." : "";
-        return "%s %s%s %s".formatted(UPDATED, state, release, next(cluster));
+        return "%s %s%s %s".formatted(updated, state, release, next(noun, cluster));
     }
 
-    private static String next(Api.Cluster cluster) {
+    private static String next(String noun, Api.Cluster cluster) {
         Api.Elastic elastic = cluster.elastic();
         Api.Elastic.Rollout rollout =
                 elastic.hasRolloutOverride() ? Api.Elastic.Rollout.of(elastic.rolloutOverride()) : elastic.rollout();
         String name = ShellWords.lastArgument(CellFormatter.text(cluster.name()));
         return rollout.mode().equals("rolling") && rollout.canary() == 0
-                ? "They are being replaced. See 'covey cluster show %s'.".formatted(name)
-                : "To replace them, run 'covey cluster rollout %s'.".formatted(name);
+                ? "They are being replaced. See 'covey %s show %s'.".formatted(noun, name)
+                : "To replace them, run 'covey %s rollout %s'.".formatted(noun, name);
     }
 }

@@ -13,9 +13,9 @@ import dev.covey.cli.output.TextTable;
 import dev.covey.model.ShellWords;
 
 /**
- * Lists and changes the domains of one cluster or instance.
+ * Lists and changes the domains of one service, cluster or instance.
  *
- * @param kind {@code cluster} or {@code instance}, which is also the field that holds its id
+ * @param kind {@code service}, {@code cluster} or {@code instance}
  * @param name as the user typed it
  */
 record DomainClient(GlobalOptions options, String kind, String name, String id) {
@@ -26,6 +26,10 @@ record DomainClient(GlobalOptions options, String kind, String name, String id) 
 
     static DomainClient ofCluster(GlobalOptions options, String name) {
         return at(options, "cluster", name, options.client().cluster(name));
+    }
+
+    static DomainClient ofService(GlobalOptions options, String name) {
+        return at(options, "service", name, ApiRequests.of("services", name));
     }
 
     static DomainClient ofInstance(GlobalOptions options, String name) {
@@ -50,9 +54,9 @@ record DomainClient(GlobalOptions options, String kind, String name, String id) 
     }
 
     void add(Api.AddDomainRequest body) {
-        Api.Domain made = Api.Domain.of(options.client()
-                .post(ApiRequests.of(ALL), kind.equals("cluster") ? body.cluster(id) : body.instance(id)));
-        String list = kind.equals("cluster") ? "covey cluster domain list" : "covey instance domain list";
+        Api.Domain made = Api.Domain.of(
+                options.client().post(ApiRequests.of(ALL), isElastic() ? body.cluster(id) : body.instance(id)));
+        String list = "covey %s domain list".formatted(kind);
         String ordered = made.serves()
                 ? ""
                 : " Its certificate is ordered under the ACME server's terms; check it with '%s %s'."
@@ -71,21 +75,25 @@ record DomainClient(GlobalOptions options, String kind, String name, String id) 
 
     void remove(String domain, ConfirmOption confirm) {
         String path = path(domain);
-        if (kind.equals("cluster") && domains().items().size() == 1) {
+        if (isElastic() && domains().items().size() == 1) {
             options.output()
                     .note(
-                            "Without a domain, cluster '%s' may become the default site and get the requests for unknown names."
-                                    .formatted(name));
+                            "Without a domain, %s '%s' may become the default site and get the requests for unknown names."
+                                    .formatted(kind, name));
         }
         confirm.ask("Remove domain '" + domain + "' and its certificate");
         options.client().delete(path);
         options.output().deleted(domain, "Domain '" + domain + "' removed.");
     }
 
+    private boolean isElastic() {
+        return !kind.equals("instance");
+    }
+
     private Api.DomainList domains() {
         Api.DomainList page = Api.DomainList.of(options.client().list(ApiRequests.of(ALL)));
         return page.items(page.items().stream()
-                .filter(each -> id.equals(kind.equals("cluster") ? each.cluster() : each.instance()))
+                .filter(each -> id.equals(isElastic() ? each.cluster() : each.instance()))
                 .toList());
     }
 

@@ -5,14 +5,18 @@ import dev.covey.cli.command.CommandRegistry;
 import dev.covey.cli.command.HelpSection;
 import java.time.InstantSource;
 
-/** The commands for elastic clusters, load balancers and clouds. */
+/** The commands for services, jobs, elastic clusters, load balancers and clouds. */
 public final class ElasticCommandArea implements CommandArea {
 
     @Override
     public void addTo(CommandRegistry registry, InstantSource clock) {
+        registry.listIn(HelpSection.APPLICATIONS, "service job");
         registry.listIn(HelpSection.INSTANCES, "loadbalancer cloud");
         registry.group("cluster", () -> new ClusterCommands(clock));
         registry.nest("cluster", () -> new DomainCommands());
+        registry.group("service", () -> new ServiceCommands(clock));
+        registry.nest("service", () -> new ServiceDomainCommands());
+        registry.group("job", () -> new JobCommands(clock));
         registry.nest("instance", () -> new InstanceDomainCommands());
         registry.group("cloud", () -> new CloudCommands());
         registry.hook("cloud create", () -> new CloudLoginOptions());

@@ -17,9 +17,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options for creating or updating an elastic cluster. Most are derived from its settings. */
-final class ElasticOptions {
-    private final SettingOptions derived = SettingOptions.forUpdateOf("cluster");
+/** The options for creating or updating a service, a job or an elastic cluster. Most are derived from its settings. */
+abstract class ElasticOptions {
+    private final SettingOptions derived;
     private @Nullable CommandSpec mixin;
 
     @Mixin
@@ -30,6 +30,7 @@ final class ElasticOptions {
     @Nullable
     Map<String, String> environment;
 
+    @ApiField("environment")
     @Option(names = "--unset-env", paramLabel = "NAME", description = "Remove an environment variable.")
     List<String> unset = new ArrayList<>();
 
@@ -40,26 +41,13 @@ final class ElasticOptions {
     @Nullable
     String login;
 
-    @ApiField({"volumes", "volumes.volume", "volumes.path", "volumes.readOnly"})
-    @Option(
-            names = "--volume",
-            paramLabel = "VOLUME:PATH[:ro]",
-            description = "Mount a volume, which makes the cluster stateful. Replaces all volumes; '' for none.")
-    @Nullable
-    List<String> volumes;
-
-    @ApiField({"hostPorts", "ports.inside", "ports.outside"})
-    @Option(
-            names = "--host-port",
-            paramLabel = PortArguments.LABEL,
-            description =
-                    "Publish port IN as port OUT on the instance's worker, which makes the cluster stateful. Replaces all host ports; '' for none.")
-    @Nullable
-    List<String> hostPorts;
-
     @ApiField("labels")
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label to set; KEY- removes one. Repeatable.")
     List<String> labels = new ArrayList<>();
+
+    ElasticOptions(SettingOptions derived) {
+        this.derived = derived;
+    }
 
     /** picocli calls this while it builds the mixin. */
     @Spec
@@ -76,16 +64,109 @@ final class ElasticOptions {
         unset.forEach(variable -> body.editEnvironment().putNull(variable));
         labels.forEach(label -> SettingOptions.putLabel(body.editLabels(), label));
         secrets.addTo(body::editSecrets);
+        addOwn(body, global);
+        return body;
+    }
+
+    /** Adds the hand-written options that only some of the commands have. */
+    abstract void addOwn(Api.UpdateClusterRequest body, GlobalOptions global);
+
+    private static void addVolumes(
+            Api.UpdateClusterRequest body, GlobalOptions global, @Nullable List<String> volumes) {
         if (volumes != null) {
             body.volumes(MountArguments.parse(global, volumes).stream()
                     .map(mount -> Api.UpdateClusterRequest.Volume.of(mount.json()))
                     .toList());
         }
+    }
+
+    private static void addHostPorts(Api.UpdateClusterRequest body, @Nullable List<String> hostPorts) {
         if (hostPorts != null) {
             body.hostPorts(PortArguments.parse("--host-port", hostPorts).stream()
                     .map(port -> Api.UpdateClusterRequest.HostPort.of(port.json()))
                     .toList());
         }
-        return body;
+    }
+
+    /** The options of a service. */
+    static final class OfService extends ElasticOptions {
+        @ApiField({"volumes", "volumes.volume", "volumes.path", "volumes.readOnly"})
+        @Option(
+                names = "--volume",
+                paramLabel = "VOLUME:PATH[:ro]",
+                description = "Mount a volume, which makes the service stateful. Replaces all volumes; '' for none.")
+        @Nullable
+        List<String> volumes;
+
+        @ApiField({"hostPorts", "ports.inside", "ports.outside"})
+        @Option(
+                names = "--host-port",
+                paramLabel = PortArguments.LABEL,
+                description =
+                        "Publish port IN as port OUT on the instance's worker, which makes the service stateful. Replaces all host ports; '' for none.")
+        @Nullable
+        List<String> hostPorts;
+
+        OfService() {
+            super(SettingOptions.forUpdateOf("service"));
+        }
+
+        @Override
+        void addOwn(Api.UpdateClusterRequest body, GlobalOptions global) {
+            addVolumes(body, global, volumes);
+            addHostPorts(body, hostPorts);
+        }
+    }
+
+    /** The options of a job. */
+    static final class OfJob extends ElasticOptions {
+        @ApiField({"volumes", "volumes.volume", "volumes.path", "volumes.readOnly"})
+        @Option(
+                names = "--volume",
+                paramLabel = "VOLUME:PATH[:ro]",
+                description = "Mount a volume. Replaces all volumes; '' for none.")
+        @Nullable
+        List<String> volumes;
+
+        OfJob() {
+            super(SettingOptions.forUpdateOf("job"));
+        }
+
+        @Override
+        void addOwn(Api.UpdateClusterRequest body, GlobalOptions global) {
+            addVolumes(body, global, volumes);
+        }
+    }
+
+    /** All options. The help hides those that only stateful services and jobs need. */
+    static final class OfCluster extends ElasticOptions {
+        @ApiField({"volumes", "volumes.volume", "volumes.path", "volumes.readOnly"})
+        @Option(
+                names = "--volume",
+                hidden = true,
+                paramLabel = "VOLUME:PATH[:ro]",
+                description = "Mount a volume, which makes the service stateful. Replaces all volumes; '' for none.")
+        @Nullable
+        List<String> volumes;
+
+        @ApiField({"hostPorts", "ports.inside", "ports.outside"})
+        @Option(
+                names = "--host-port",
+                hidden = true,
+                paramLabel = PortArguments.LABEL,
+                description =
+                        "Publish port IN as port OUT on the instance's worker, which makes the service stateful. Replaces all host ports; '' for none.")
+        @Nullable
+        List<String> hostPorts;
+
+        OfCluster() {
+            super(SettingOptions.forUpdateOf("cluster", "job", "cron", "runTimeoutSeconds", "stateful", "together"));
+        }
+
+        @Override
+        void addOwn(Api.UpdateClusterRequest body, GlobalOptions global) {
+            addVolumes(body, global, volumes);
+            addHostPorts(body, hostPorts);
+        }
     }
 }

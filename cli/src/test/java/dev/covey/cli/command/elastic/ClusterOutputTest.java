@@ -18,7 +18,7 @@ final class ClusterOutputTest {
                 {"name": "shop", "elastic": {"rollout": {"mode": "%s"},
                  "instances": [{"name": "shop-1", "current": %s}, {"name": "shop-2", "current": true}]}}
                 """.formatted(mode, current);
-        return ClusterUpdateReport.of(Api.Cluster.of(Json.readTree(Json.utf8(cluster))), true);
+        return ClusterUpdateReport.of("cluster", Api.Cluster.of(Json.readTree(Json.utf8(cluster))), true);
     }
 
     @Test
