@@ -14,6 +14,8 @@ const HISTORY = [
 
 const PAGES = [
   "/",
+  "/services",
+  "/jobs",
   "/elastic",
   "/elastic/shop",
   "/elastic/shop?tab=domains",
@@ -66,7 +68,7 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await expect(dialogOf(page)).toContainText(
     "Its instances finish their requests, then they are stopped and their disks are deleted.",
   );
-  await page.getByRole("button", { name: "Delete cluster" }).click();
+  await page.getByRole("button", { name: "Delete service" }).click();
   await expect(web).toHaveCount(0);
 });
 

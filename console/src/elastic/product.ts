@@ -1,18 +1,22 @@
-import { Boxes } from "lucide-react";
+import { AppWindow, Boxes, CalendarClock } from "lucide-react";
 import { SELF, linked } from "~/platform/api/paths";
 import { type Section, about, dialog, page } from "~/platform/navigation/product";
 
-const CLUSTERS: Section = {
-  to: "/elastic",
-  nav: { label: "Elastic clusters", icon: Boxes },
+const PAGES = {
   List: page(() => import("./clusters/ElasticListPage")),
   Item: page(() => import("./clusters/ElasticPage")),
 };
 
-/** The pages of elastic clusters. */
+const WORKLOADS: Section[] = [
+  { to: "/services", nav: { label: "Services", icon: AppWindow }, ...PAGES },
+  { to: "/jobs", nav: { label: "Jobs", icon: CalendarClock }, ...PAGES },
+  { to: "/elastic", nav: { label: "Elastic clusters", icon: Boxes }, ...PAGES },
+];
+
+/** The pages of services, jobs and elastic clusters. */
 export const sections: Section[] = [
   // A linked cluster's elastic clusters are managed in its own console.
-  ...(linked === undefined ? [CLUSTERS] : []),
+  ...(linked === undefined ? WORKLOADS : []),
   { to: `${SELF}/instances`, Item: page(() => import("./domains/InstanceWithDomains")) },
   { to: `${SELF}/domains`, Item: page(() => import("./domains/DomainList"), "Item") },
   { to: "/settings/clouds", Item: page(() => import("./clouds/Clouds"), "Item") },
@@ -21,6 +25,8 @@ export const sections: Section[] = [
 /** The dialogs that a URL can name. */
 export const dialogs = {
   "new-elastic": dialog(() => import("./clusters/NewElastic")),
+  "new-service": dialog(() => import("./clusters/NewService")),
+  "new-job": dialog(() => import("./clusters/NewJob")),
   "size-elastic": about("clusters", () => import("./clusters/SizeElastic")),
   "workload-elastic": about("clusters", () => import("./clusters/WorkloadElastic")),
   "access-elastic": about("clusters", () => import("./clusters/AccessElastic")),

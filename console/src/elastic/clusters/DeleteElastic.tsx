@@ -1,13 +1,13 @@
 import { clusterPath } from "~/platform/api/paths";
-import type { Meta } from "~/platform/api/types/shared";
+import type { Cluster } from "~/platform/api/types/cluster";
 import type { Closes } from "~/platform/kinds/kind";
 import { RemoveDialog, deleting } from "~/platform/forms/RemoveDialog";
 
-export default function DeleteElastic(props: Closes & { item: Meta }) {
+export default function DeleteElastic(props: Closes & { item: Cluster }) {
   return (
     <RemoveDialog
       {...props}
-      {...deleting("cluster", props.item)}
+      {...deleting(props.item.elastic?.application ?? "cluster", props.item)}
       kind="clusters"
       path={clusterPath(props.item.id)}
       planned

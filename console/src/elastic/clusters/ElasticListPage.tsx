@@ -9,53 +9,49 @@ import { Skeleton } from "~/platform/ui/Skeleton";
 import { State } from "~/platform/ui/State";
 import { Head, RowLink, TableFrame, tableStyles as t } from "~/platform/ui/Table";
 import { type ElasticCluster, addressesOf, isElastic, namesOf, placeOf } from "./elastic";
-import { ELASTIC_PAGE } from "~/platform/api/paths";
+import { exact } from "~/platform/util/time";
 import styles from "./Elastic.module.css";
 import { ElasticMenu } from "./ElasticMenu";
+import { useWorkloadList } from "./workloadLists";
 
-const COLUMNS = [
-  "Name",
-  "State",
-  "Instances",
-  "Load balancer",
-  "Stack",
-  { name: "Actions", hidden: true },
-] as const;
+const COLUMNS = {
+  service: ["Instances", "Load balancer", "Roll-out"],
+  job: ["Schedule", "Last run"],
+  "elastic cluster": ["Instances", "Load balancer", "Stack"],
+} as const;
 
 /** The most names shown in a row; the cluster's page lists all. */
 const MOST_NAMES = 2;
 
-/** Lists the elastic clusters. */
+/** Lists the services, the jobs or the elastic clusters. */
 export default function ElasticListPage() {
   const { items, synced } = useItems("clusters");
-  const clusters = items.filter(isElastic);
+  const list = useWorkloadList();
+  const clusters = items.filter(isElastic).filter(({ elastic }) => list.includes(elastic));
   const { show } = useDialog();
   const create = (
     <Button
       look="primary"
       icon={<Plus size={15} />}
       reason={useWriteReason("guests")}
-      onClick={() => show("new-elastic")}
+      onClick={() => show(list.dialog)}
     >
-      New elastic cluster
+      New {list.noun}
     </Button>
   );
   return (
-    <Page
-      title="Elastic clusters"
-      text="Services, background workers and jobs, with health checks and safe updates."
-      actions={create}
-    >
+    <Page title={list.title} text={list.text} actions={create}>
       {synced ? null : <Skeleton rows={3} />}
       {synced && clusters.length === 0 ? (
-        <Empty title="No elastic cluster yet" icon={<Boxes size={18} />} action={create}>
-          An elastic cluster runs a website or another service from an image, on your workers or in
-          an OpenStack cloud.
+        <Empty title={`No ${list.noun} yet`} icon={<Boxes size={18} />} action={create}>
+          {list.empty}
         </Empty>
       ) : null}
       {clusters.length > 0 ? (
-        <TableFrame label="Elastic clusters">
-          <Head columns={COLUMNS} />
+        <TableFrame label={list.title}>
+          <Head
+            columns={["Name", "State", ...COLUMNS[list.noun], { name: "Actions", hidden: true }]}
+          />
           <tbody>
             {clusters.map((cluster) => (
               <Row key={cluster.id} cluster={cluster} />
@@ -69,14 +65,12 @@ export default function ElasticListPage() {
 
 function Row({ cluster }: { cluster: ElasticCluster }) {
   const { elastic, status } = cluster;
-  const names = namesOf(elastic);
-  const lines = names.length > 0 ? names : addressesOf(elastic);
-  const running = elastic.instances.filter(({ state }) => state === "Running").length;
+  const list = useWorkloadList();
   return (
     <tr>
       <td>
         <div>
-          <RowLink to={`${ELASTIC_PAGE}/${cluster.id}`}>{cluster.name}</RowLink>
+          <RowLink to={`${list.to}/${cluster.id}`}>{cluster.name}</RowLink>
           <div className={t["muted"]}>{elastic.imageName}</div>
         </div>
       </td>
@@ -86,6 +80,37 @@ function Row({ cluster }: { cluster: ElasticCluster }) {
           <div className={t["muted"]}>{status.why}</div>
         </div>
       </td>
+      {list.noun === "job" ? <JobCells cluster={cluster} /> : <InstanceCells cluster={cluster} />}
+      {list.noun === "service" ? (
+        <td data-label="Roll-out">
+          {elastic.rolloutStatus.phase.replace("RolledBack", "Rolled back")}
+        </td>
+      ) : null}
+      {list.noun === "elastic cluster" ? (
+        <td data-label="Stack">
+          <div className={styles["long"]}>
+            {elastic.stack === null
+              ? placeOf(elastic)
+              : `${elastic.stack.name} in ${elastic.cloudName}`}
+            <div className={t["muted"]}>
+              <code>{elastic.stack?.id}</code>
+            </div>
+          </div>
+        </td>
+      ) : null}
+      <td className={t["actions"]}>
+        <ElasticMenu cluster={cluster} />
+      </td>
+    </tr>
+  );
+}
+
+function InstanceCells({ cluster: { elastic } }: { cluster: ElasticCluster }) {
+  const names = namesOf(elastic);
+  const lines = names.length > 0 ? names : addressesOf(elastic);
+  const running = elastic.instances.filter(({ state }) => state === "Running").length;
+  return (
+    <>
       <td data-label="Instances">
         <div>
           {running} running
@@ -105,19 +130,25 @@ function Row({ cluster }: { cluster: ElasticCluster }) {
           </div>
         </div>
       </td>
-      <td data-label="Stack">
-        <div className={styles["long"]}>
-          {elastic.stack === null
-            ? placeOf(elastic)
-            : `${elastic.stack.name} in ${elastic.cloudName}`}
+    </>
+  );
+}
+
+function JobCells({ cluster: { elastic } }: { cluster: ElasticCluster }) {
+  const last = elastic.runs[0];
+  return (
+    <>
+      <td data-label="Schedule">
+        <div>
+          {elastic.cron || "On request"}
           <div className={t["muted"]}>
-            <code>{elastic.stack?.id}</code>
+            {elastic.nextRunAt && `Next: ${exact(elastic.nextRunAt)}`}
           </div>
         </div>
       </td>
-      <td className={t["actions"]}>
-        <ElasticMenu cluster={cluster} />
+      <td data-label="Last run" className={t["wraps"]}>
+        {last?.message ?? "None yet"}
       </td>
-    </tr>
+    </>
   );
 }

@@ -67,16 +67,18 @@ test("a command runs in a new container", async ({ page, enter }) => {
 });
 
 test("a job is created without a port", async ({ page, enter }) => {
-  await enter("/elastic");
-  await page.getByRole("button", { name: /New .*cluster/ }).click();
+  await enter("/jobs");
+  await page.getByRole("button", { name: "New job" }).first().click();
   await dialogOf(page).getByRole("textbox", { name: /^Name/ }).fill("nightly");
-  await dialogOf(page).getByRole("combobox", { name: "Workload" }).click();
-  await page.getByRole("option", { name: /^Job/ }).click();
   await dialogOf(page)
     .getByRole("textbox", { name: /^Schedule/ })
     .fill("30 2 * * *");
-  await dialogOf(page).getByRole("button", { name: "Create cluster" }).click();
+  await dialogOf(page).getByRole("button", { name: "Create job" }).click();
   await expect(dialogOf(page)).toContainText("The job is ready to run");
+  await page.getByRole("button", { name: "Close" }).click();
+  await expect(page.getByRole("table", { name: "Jobs" })).toContainText(/nightly.*30 2 \* \* \*/);
+  await page.getByRole("link", { name: "Services" }).click();
+  await expect(page.getByRole("table", { name: "Services" })).not.toContainText("nightly");
 });
 
 test("the command of a cluster can be changed", async ({ page, enter }) => {
@@ -233,9 +235,9 @@ test("the fleet leads to the list, the list to a cluster, and that to its instan
   enter,
 }) => {
   await enter("/");
-  await page.getByRole("link", { name: "1 elastic cluster" }).click();
+  await page.getByRole("link", { name: "1 service" }).click();
   await expect(page.getByRole("row", { name: /^shop/ })).toContainText(
-    /Active.*2 running.*2 healthy, 2 desired.*:80.*On your workers/,
+    /Active.*2 running.*2 healthy, 2 desired.*:80.*Complete/,
   );
   await page.getByRole("link", { name: "shop" }).click();
   await expect(page.getByRole("row", { name: /^shop-1/ })).toContainText("Healthy");
@@ -244,7 +246,7 @@ test("the fleet leads to the list, the list to a cluster, and that to its instan
   await page.getByRole("link", { name: "shop", exact: true }).click();
   await open(page, "Delete…");
   await expect(dialogOf(page)).toContainText("disks are deleted");
-  await page.getByRole("button", { name: "Delete cluster" }).click();
+  await page.getByRole("button", { name: "Delete service" }).click();
   await expect(page.getByText("No elastic cluster yet")).toBeVisible();
 });
 

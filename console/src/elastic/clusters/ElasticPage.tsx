@@ -15,7 +15,7 @@ import { useParam } from "~/platform/util/useParam";
 import { ClusterLog } from "./ClusterLog";
 import { DomainList } from "~/elastic/domains/DomainList";
 import { type ElasticCluster, hasOutdated, isElastic, placeOf, whyNoDomains } from "./elastic";
-import { ELASTIC_PAGE } from "~/platform/api/paths";
+import { sentence } from "~/platform/util/words";
 import styles from "./Elastic.module.css";
 import { ElasticAccess } from "./ElasticAccess";
 import { ElasticCharts } from "./ElasticCharts";
@@ -25,6 +25,7 @@ import { RolloutList, RolloutProgress } from "./Rollouts";
 import { RunList } from "./Runs";
 import { ScalingDecisions } from "./ScalingDecisions";
 import { VersionList } from "./Versions";
+import { useWorkloadList } from "./workloadLists";
 
 const TABS = [
   { value: "", label: "Overview", Content: Overview },
@@ -35,9 +36,10 @@ const TABS = [
   { value: "rollouts", label: "Roll-outs", Content: RolloutList },
 ] as const;
 
-/** One elastic cluster. Once it is deleted, the page leads back to the list. */
+/** One service, job or elastic cluster. Once it is deleted, the page leads back to the list. */
 export default function ElasticPage() {
   const { id } = useParams();
+  const list = useWorkloadList();
   const { items, synced } = useItems("clusters");
   const cluster = items.filter(isElastic).find((each) => each.id === id || each.name === id);
   const [found, setFound] = useState<string>();
@@ -48,9 +50,9 @@ export default function ElasticPage() {
     return <Details key={cluster.id} cluster={cluster} />;
   }
   return synced && found === id ? (
-    <Navigate to={ELASTIC_PAGE} replace />
+    <Navigate to={list.to} replace />
   ) : (
-    <Missing what="Cluster" list={ELASTIC_PAGE} synced={synced} />
+    <Missing what={sentence(list.noun)} list={list.to} synced={synced} />
   );
 }
 
@@ -79,7 +81,7 @@ function Details({ cluster }: { cluster: ElasticCluster }) {
           <Button
             icon={<Scaling size={15} />}
             reason={
-              elastic.job || elastic.stateful ? "Jobs and stateful clusters do not scale." : reason
+              elastic.job || elastic.stateful ? "Jobs and stateful services do not scale." : reason
             }
             onClick={() => show("size-elastic", id)}
           >

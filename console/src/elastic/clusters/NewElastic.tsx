@@ -31,18 +31,18 @@ const SHAPES = [
     hint: "One instance with volumes, updated in place.",
   },
   { value: "worker", label: "Background worker", hint: "Instances without a load balancer." },
-  { value: "job", label: "Job", hint: "A command that runs on request or on a schedule." },
 ];
 
-/** Creates an elastic cluster on workers or in a cloud. */
-export default function NewElastic({ onClose }: { onClose(): void }) {
+/** Creates a service, a job, or an elastic cluster on workers or in a cloud. */
+export default function NewElastic(props: { noun?: "service" | "job"; onClose(): void }) {
+  const { noun, onClose } = props;
   const image = useItems("images").items.find(({ complete }) => complete)?.id ?? "";
   const flavor = useItems("flavors").items[0]?.id ?? "";
   const clouds = useList(apiPath("clouds")).items ?? [];
   const form = useForm(
     "CreateClusterRequest",
     { ...SUGGESTED, image, flavor },
-    { certificate: false, shape: "site" },
+    { certificate: false, shape: noun === "job" ? "job" : "site" },
   );
   const { cloud, dnsName, certificate } = form.values;
   const onWorkers = cloud === "";
@@ -66,20 +66,22 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
 
   return (
     <FormDialog
-      title="New elastic cluster"
+      title={`New ${noun ?? "elastic cluster"}`}
       description={
-        onWorkers
-          ? "An application on your workers, with health checks and safe updates."
-          : "Servers behind the cloud's load balancer that scale with load."
+        noun === "job"
+          ? "A command that runs on request or on a schedule."
+          : onWorkers
+            ? "An application on your workers, with health checks and safe updates."
+            : "Servers behind the cloud's load balancer that scale with load."
       }
-      submit="Create cluster"
+      submit={`Create ${noun ?? "cluster"}`}
       form={form}
       action={action}
 
       onClose={onClose}
     >
       <form.Text name="name" label="Name" placeholder="web" />
-      {clouds.length === 0 ? null : (
+      {clouds.length === 0 || noun ? null : (
         <form.Select
           name="cloud"
           label="Runs"
@@ -88,7 +90,7 @@ export default function NewElastic({ onClose }: { onClose(): void }) {
           onChange={moveTo}
         />
       )}
-      {onWorkers ? <form.Select name="shape" label="Workload" choices={SHAPES} /> : null}
+      {noun === "service" ? <form.Select name="shape" label="Workload" choices={SHAPES} /> : null}
       <ImageAndFlavor />
       {shape === "site" || shape === "worker" ? <SizeFields /> : <MountFields vm={false} shared />}
       {listens ? (

@@ -17,8 +17,8 @@ import type { ElasticCluster } from "./elastic";
 
 type Phase = ElasticCluster["elastic"]["rolloutStatus"]["phase"];
 
-const RUNNING: Phase[] = ["Releasing", "Progressing", "Stalled"];
-const WAITING: Phase[] = ["Paused", "Deferred", "Blocked"];
+const RUNNING = new Set<Phase>(["Releasing", "Progressing", "Stalled"]);
+const WAITING = new Set<Phase>(["Paused", "Deferred", "Blocked"]);
 
 /** A cluster's roll-outs, latest first. */
 function useRollouts(cluster: string): Operation[] {
@@ -37,8 +37,8 @@ export function RolloutProgress({ cluster }: { cluster: ElasticCluster }) {
   const operation = useRollouts(cluster.id).find((each) => !hasEnded(each));
   const { show } = useDialog();
   const reason = useWriteReason("guests");
-  const running = RUNNING.includes(phase);
-  if (!running && !WAITING.includes(phase)) {
+  const running = RUNNING.has(phase);
+  if (!running && !WAITING.has(phase)) {
     return null;
   }
   const progress = `${Math.min(updated, desired)} of ${plural(desired, "instance")} updated and healthy`;

@@ -29,7 +29,7 @@ export function whyNoDomains({ vpnRoute, port }: Elastic): string | undefined {
   if (vpnRoute !== "") {
     return "VPN clusters have no domains.";
   }
-  return port === 0 ? "A cluster without a port has no domains." : undefined;
+  return port === 0 ? "Only a service with a port has domains." : undefined;
 }
 
 /** Whether instances of an earlier version are still in service. */

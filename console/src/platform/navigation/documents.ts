@@ -12,6 +12,7 @@ const GUIDES = new Map([
   ["images", "docs/instances.md"],
   ["inbounds", "docs/vpn.md"],
   ["instances", "docs/instances.md"],
+  ["jobs", "docs/applications.md#a-job"],
   ["networks", "docs/instances.md#connect-instances"],
   ["notifications", "docs/troubleshooting.md"],
   ["operations", "docs/troubleshooting.md#an-operation-has-failed"],
@@ -20,6 +21,7 @@ const GUIDES = new Map([
   ["routes", "docs/vpn.md#routes"],
   ["secrets", "docs/secrets.md"],
   ["servers", "docs/servers.md"],
+  ["services", "docs/applications.md"],
   ["users", "docs/users.md"],
   ["volumes", "docs/guests.md#keep-data-in-a-volume"],
 ]);

@@ -21,6 +21,8 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
     "cluster rollout",
     "cluster scale",
   ),
+  ...at("Services", "/services", "service"),
+  ...at("Jobs", "/jobs", "job"),
   ...at("Inbounds", `${MAP}/inbounds`, "inbound"),
   ...at("Routes", `${MAP}/routes`, "exit"),
   ...at("Users", `${MAP}/users`, "user"),
