@@ -16,11 +16,14 @@ final class BackendSection {
     private static final String FALLBACK_HOST = "localhost";
 
     /**
-     * A single idle connection is closed after 1.5 s, and the last of twenty after 3 s. So this rarely races with the
-     * keep-alive timeout of an application: Node.js and Apache have 5 s. A thread opens a connection rather than take
-     * another thread's last ones, which is expensive.
+     * HAProxy must close an idle connection before the application does, because a POST that meets a closing connection
+     * cannot be retried. The shortest keep-alive timeout among common servers is Gunicorn's 2 s. HAProxy has no idle
+     * timeout for its pool: it closes half of the surplus connections after each purge delay. So a single connection
+     * lasts about three delays, and each doubling of the pool adds about one more.
+     *
+     * <p>A thread opens a connection rather than take another thread's last ones, which is expensive.
      */
-    private static final String POOL = " pool-max-conn -1 pool-purge-delay 500ms pool-low-conn 2";
+    private static final String POOL = " pool-max-conn -1 pool-purge-delay 100ms pool-low-conn 2";
 
     /** Event streams and gRPC are left out, because each of their messages must arrive at once. */
     private static final String COMPRESSED_TYPES = "text/html text/plain text/css text/csv text/xml text/javascript"

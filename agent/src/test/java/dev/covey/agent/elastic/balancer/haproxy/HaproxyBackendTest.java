@@ -193,6 +193,31 @@ final class HaproxyBackendTest {
         assertThat(received("/crash")).isEqualTo(3);
     }
 
+    /**
+     * A POST fails if it is sent on a connection that the member is closing, so the load balancer must close first.
+     * Gunicorn's keep-alive timeout of two seconds is the shortest among common servers.
+     */
+    @Test
+    void idleConnectionsAreClosedBeforeGunicornWouldCloseThem() throws IOException {
+        int burst = 64;
+        try (IdleClosingMember member = new IdleClosingMember(Duration.ofSeconds(2), burst)) {
+            balancer.clearMembers().addMembers(member.item());
+            awaitMembers();
+            List<Socket> clients = new ArrayList<>();
+            while (clients.size() < burst) {
+                clients.add(post());
+            }
+            for (Socket client : clients) {
+                try (client) {
+                    assertThat(client.getInputStream()).asString(ISO_8859_1).startsWith(OK);
+                }
+            }
+
+            until(() -> member.openConnections.get() == 0);
+            assertThat(member.timeouts).hasValue(0);
+        }
+    }
+
     private Socket post() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), balancer.getPort());
         socket.setSoTimeout((int) BOUND.toMillis());
