@@ -4,6 +4,7 @@ import dev.covey.agent.guests.archives.ArchiveTasks;
 import dev.covey.agent.guests.docker.ContainerMigration;
 import dev.covey.agent.guests.docker.ContainerUsage;
 import dev.covey.agent.guests.docker.DockerEngine;
+import dev.covey.agent.guests.docker.EngineChoice;
 import dev.covey.agent.guests.docker.RuntimeFilesGuard;
 import dev.covey.agent.guests.egress.GuestEgressFilter;
 import dev.covey.agent.guests.instances.AssignmentHistory;
@@ -159,8 +160,11 @@ public final class GuestComponent implements AgentProduct {
 
     private void startNetworks(NetworkGuard guard) {
         String node = context.node().nodeId();
+        Path engine = context.directory().guests().resolve(DockerEngine.ENGINE_RECORD);
+        var memberPorts = new MemberPortGuard(
+                node, desired, host, report, () -> EngineChoice.mayProxyPorts(engine, System.getenv()));
         for (StepLoop each : List.of(
-                loop("member-ports", new MemberPortGuard(node, desired, host, report)),
+                loop("member-ports", memberPorts),
                 loop("name-servers", nameServers),
                 loop("services", new ServiceReconciler(node, desired, host, guard, report)),
                 loop("networks", new NetworkReconciler(desired, tunnels, engines.names(), guard, report)))) {

@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * other engine would find none of the containers. The agent would then create an empty duplicate of each running
  * container. Thread-safe.
  */
-final class EngineChoice implements DockerConnection.Connector {
+public final class EngineChoice implements DockerConnection.Connector {
     /** The environment variable for a non-standard socket, such as {@code unix:///run/x.sock}. */
     static final String VARIABLE = "COVEY_CONTAINERS";
 
@@ -66,6 +67,28 @@ final class EngineChoice implements DockerConnection.Connector {
                 .map(uri -> Path.of(URI.create(uri).getPath()));
         this.podman = podman;
         this.hasContainers = hasContainers;
+    }
+
+    /**
+     * Returns whether the engine may serve published ports from a process of its own, without forwarding rules. Docker
+     * does so after its rules were flushed. An engine on a non-standard socket may be Docker, or rootless.
+     *
+     * @param record the file that names the engine
+     */
+    public static boolean mayProxyPorts(Path record, Map<String, String> environment) {
+        try {
+            return environment.containsKey(VARIABLE) || recorded(record).equals(Optional.of(Engine.DOCKER));
+        } catch (ProblemException e) {
+            // The record is unreadable, so the engine may be Docker.
+            return true;
+        }
+    }
+
+    private static Optional<Engine> recorded(Path record) {
+        String name = SecretFile.readText(record, 64).orElse("").strip();
+        return Stream.of(Engine.values())
+                .filter(each -> each.title.equalsIgnoreCase(name))
+                .findFirst();
     }
 
     /** Returns whether the engine is the machine's own, so that its bridges and rules are this machine's too. */
@@ -115,10 +138,7 @@ final class EngineChoice implements DockerConnection.Connector {
     /** Returns the recorded engine, unless it is gone and had nothing of this node. */
     private Optional<Engine> binding() {
         if (chosen.filter(this::isInstalled).isEmpty()) {
-            String name = SecretFile.readText(record, 64).orElse("").strip();
-            chosen = Stream.of(Engine.values())
-                    .filter(each -> each.title.equalsIgnoreCase(name))
-                    .findFirst();
+            chosen = recorded(record);
         }
         return chosen.filter(engine -> isInstalled(engine) || hasContainers.getAsBoolean());
     }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,7 @@ public final class MemberPortGuard implements StepLoop.Step {
     private final DesiredState desired;
     private final NftablesTable table;
     private final StatusReporter report;
+    private final BooleanSupplier engineProxiesPorts;
 
     /** The guarded ports of this worker, and when each was last assigned. */
     private final Map<Integer, Long> guarded = new TreeMap<>();
@@ -55,8 +57,18 @@ public final class MemberPortGuard implements StepLoop.Step {
     private final Map<String, List<InetAddress>> resolved = new HashMap<>();
     private MemberPortsItem latest = MemberPortsItem.getDefaultInstance();
 
-    /** Creates a guard for the node with this id. */
-    public MemberPortGuard(String node, DesiredState desired, HostState host, StatusReporter report) {
+    /**
+     * Creates a guard for the node with this id.
+     *
+     * @param engineProxiesPorts whether the container engine may serve a connection that the kernel does not forward
+     */
+    public MemberPortGuard(
+            String node,
+            DesiredState desired,
+            HostState host,
+            StatusReporter report,
+            BooleanSupplier engineProxiesPorts) {
+        this.engineProxiesPorts = engineProxiesPorts;
         this.desired = desired;
         this.table = table(node, host);
         this.report = report;
@@ -130,19 +142,21 @@ public final class MemberPortGuard implements StepLoop.Step {
     }
 
     /**
-     * While a container starts, Podman listens on its port but answers nobody. The requests that wait for a stateful
-     * member would hang there. They are refused instead, and try again. A forwarded connection does not pass this
-     * chain.
+     * While a container starts, Podman listens on its port but answers nobody. A health check that only connects would
+     * pass, and requests would hang there until their response timeout. These connections are refused instead, so the
+     * load balancer tries again. A forwarded connection does not pass this chain.
      */
     private String refusals() {
-        List<Integer> ports = desired.withPrefix("instance/").items().values().stream()
+        Set<Integer> ports = desired.withPrefix("instance/").items().values().stream()
                 .map(Item::getInstance)
                 .filter(instance -> instance.getVersion() > 0)
                 .flatMap(instance -> instance.getPortsList().stream())
                 .filter(port -> !port.getUdp())
                 .map(PortItem::getOutside)
-                .sorted()
-                .toList();
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (!engineProxiesPorts.getAsBoolean()) {
+            latest.getLocalList().forEach(group -> ports.addAll(group.getPortsList()));
+        }
         return ports.isEmpty() ? "" : """
                 chain unforwarded {
                 type filter hook input priority -150; policy accept;
