@@ -33,8 +33,12 @@ record GuestFirewall() implements FirewallSource {
                 instance.status().map(InstanceStatus::node).orElse(""),
                 spec.setting().address(),
                 Stream.concat(
-                                spec.ports().stream().map(port -> forwarded(port, member)),
-                                spec.options().hostPorts().stream().map(port -> forwarded(port, false)))
+                                spec.ports().stream()
+                                        .filter(port -> !port.isOnLoopback())
+                                        .map(port -> forwarded(port, member)),
+                                spec.options().hostPorts().stream()
+                                        .filter(port -> !port.isOnLoopback())
+                                        .map(port -> forwarded(port, false)))
                         .toList(),
                 spec.options()
                         .machine()

@@ -6,6 +6,7 @@ import dev.covey.model.FlattenedFields;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.SharedPorts;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
  * @param rollbackTo the earlier version that this one repeats, if a user has rolled back. No release command runs then
  * @param jobs whether it is a job, and when that runs
  * @param aliases further host names in its network
+ * @param access what its instances may reach from their network
  */
 @Copyable
 public record ElasticSpec(
@@ -60,7 +62,8 @@ public record ElasticSpec(
         boolean rebalance,
         Optional<Integer> rollbackTo,
         @Setting(byDefault = "{}") JobPolicy jobs,
-        @Setting(byDefault = "[]") List<String> aliases)
+        @Setting(byDefault = "[]") List<String> aliases,
+        @SinceLevel(2) @Setting(byDefault = "{}") NetworkAccess access)
         implements ElasticSpecBuilder.With {
 
     /**
@@ -129,7 +132,8 @@ public record ElasticSpec(
                 true,
                 Optional.empty(),
                 JobPolicy.NONE,
-                List.of());
+                List.of(),
+                NetworkAccess.OPEN);
     }
 
     public ElasticSpec {
@@ -163,6 +167,13 @@ public record ElasticSpec(
                     "host names in lower case, such as db",
                     alias);
         }
+        FieldChecks.require(
+                access.equals(NetworkAccess.OPEN)
+                        || (!member.runsInCloud()
+                                && vpn.isEmpty()
+                                && !member.setting().network().isEmpty()),
+                access.internalOnly() ? "internalOnly" : "networkGroups",
+                "needs a private network on workers.");
         FieldChecks.require(member.ports().isEmpty(), "ports", "cannot be set: ports are allocated per instance.");
         FieldChecks.require(
                 lifecycle.releaseCommand().isEmpty() || (!member.runsInCloud() && vpn.isEmpty()),

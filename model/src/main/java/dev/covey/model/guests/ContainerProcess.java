@@ -2,8 +2,11 @@ package dev.covey.model.guests;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.guests.storage.VolumeMount;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How a container's process starts, where that differs from its image.
@@ -13,6 +16,12 @@ import java.util.List;
  * @param workingDirectory The directory in which a container's process starts; empty for the image's.
  * @param sharedMemoryBytes The size of a container's /dev/shm, which counts as its memory; 0 for 64 MiB.
  * @param ulimits Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.
+ * @param init Whether an init process forwards signals to a container's process and reaps its orphans.
+ * @param readOnlyRoot Whether a container can write only to its volumes and its tmpfs mounts.
+ * @param tmpfs Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.
+ * @param hostname A container's own host name; empty for the instance's name.
+ * @param stopSignal The signal that asks a container to stop, such as SIGINT; empty for the image's.
+ * @param openStdin Whether a container's standard input stays open, which keeps a shell from exiting.
  */
 public record ContainerProcess(
         @Setting(byDefault = "[]", label = "WORD", itemsHaveCommas = true)
@@ -27,12 +36,32 @@ public record ContainerProcess(
         long sharedMemoryBytes,
 
         @Setting(byDefault = "[]", option = "--ulimit", label = "NAME=SOFT[:HARD]")
-        List<String> ulimits) {
+        List<String> ulimits,
+
+        @SinceLevel(2) @Setting(byDefault = "false") boolean init,
+        @SinceLevel(2) @Setting(byDefault = "false") boolean readOnlyRoot,
+
+        @SinceLevel(2) @Setting(byDefault = "[]", label = "PATH[:OPTIONS]", itemsHaveCommas = true)
+        List<String> tmpfs,
+
+        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "NAME")
+        String hostname,
+
+        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "SIGNAL")
+        String stopSignal,
+
+        @SinceLevel(2) @Setting(byDefault = "false") boolean openStdin) {
 
     /** Everything as the image says. */
-    public static final ContainerProcess DEFAULT = new ContainerProcess(List.of(), "", "", 0, List.of());
+    public static final ContainerProcess DEFAULT =
+            new ContainerProcess(List.of(), "", "", 0, List.of(), false, false, List.of(), "", "", false);
 
     private static final int MAX_WORDS = 64;
+    private static final int MAX_TMPFS_MOUNTS = 32;
+    private static final String TMPFS_OPTION =
+            "rw|ro|exec|noexec|nosuid|nodev|noatime|(size|nr_inodes)=[0-9]{1,15}[kKmMgG]?|(mode|uid|gid)=[0-9]{1,5}";
+    private static final String SIGNAL =
+            "(SIG)?(HUP|INT|QUIT|ABRT|KILL|USR1|USR2|TERM|WINCH|PWR|RTMIN\\+[0-9]{1,2})|[1-9]|[1-5][0-9]";
 
     public ContainerProcess {
         entrypoint = List.copyOf(entrypoint);
@@ -65,6 +94,27 @@ public record ContainerProcess(
                 ulimits.stream().map(limit -> limit.split("=", 2)[0]).distinct().count() == ulimits.size(),
                 "ulimits",
                 "cannot name a limit twice.");
+        tmpfs = List.copyOf(tmpfs);
+        FieldChecks.maxCount("tmpfs", tmpfs.size(), MAX_TMPFS_MOUNTS);
+        tmpfs.forEach(mount -> FieldChecks.that(
+                isTmpfsMount(mount), "tmpfs", "directories such as /tmp or /run:size=64m,mode=1777", mount));
+        FieldChecks.that(
+                hostname.matches("([A-Za-z0-9][\\w.-]{0,63})?"),
+                "hostname",
+                "a host name of up to 64 characters",
+                hostname);
+        FieldChecks.that(
+                stopSignal.isEmpty() || stopSignal.matches(SIGNAL),
+                "stopSignal",
+                "a signal such as SIGINT",
+                stopSignal);
+    }
+
+    private static boolean isTmpfsMount(String mount) {
+        String[] parts = mount.split(":", 2);
+        return VolumeMount.isInContainer(parts[0])
+                && (parts.length == 1
+                        || Stream.of(parts[1].split(",", -1)).allMatch(option -> option.matches(TMPFS_OPTION)));
     }
 
     /** Refuses the first field that is set, for something that is no container. */
@@ -74,5 +124,11 @@ public record ContainerProcess(
         FieldChecks.require(workingDirectory.isEmpty(), "workingDirectory", reason);
         FieldChecks.require(sharedMemoryBytes == 0, "sharedMemoryBytes", reason);
         FieldChecks.require(ulimits.isEmpty(), "ulimits", reason);
+        FieldChecks.require(!init, "init", reason);
+        FieldChecks.require(!readOnlyRoot, "readOnlyRoot", reason);
+        FieldChecks.require(tmpfs.isEmpty(), "tmpfs", reason);
+        FieldChecks.require(hostname.isEmpty(), "hostname", reason);
+        FieldChecks.require(stopSignal.isEmpty(), "stopSignal", reason);
+        FieldChecks.require(!openStdin, "openStdin", reason);
     }
 }

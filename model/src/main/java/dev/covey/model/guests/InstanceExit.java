@@ -49,6 +49,11 @@ public record InstanceExit(Instant at, ExitReason reason, Optional<Integer> code
                 || code.equals(Optional.of(0));
     }
 
+    /** Returns whether the process has exited by itself with the code 0. */
+    public boolean isCompletion() {
+        return reason == ExitReason.EXITED && code.equals(Optional.of(0));
+    }
+
     /** Returns whether a fault of the worker or of its connection has ended the run, so that it is no crash loop. */
     public boolean isCausedByWorker() {
         return reason == ExitReason.LEASE_EXPIRED || reason == ExitReason.WORKER_CRASH;

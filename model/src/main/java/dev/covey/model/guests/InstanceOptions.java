@@ -4,6 +4,7 @@ import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
 import dev.covey.model.SinceLevel;
+import dev.covey.model.guests.storage.FileMount;
 import dev.covey.model.guests.storage.VolumeMount;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.Set;
  * @param hostPorts the ports that the member of a stateful cluster publishes for clients, without a load balancer
  * @param disposableDisk whether a failover may discard what it has written outside its volumes
  * @param protect whether Covey gives its image's {@code VOLUME}s volumes, and keeps all of its volumes replicated
+ * @param files what the container of a service or a job gets from archives
  */
 @Copyable
 public record InstanceOptions(
@@ -34,12 +36,24 @@ public record InstanceOptions(
         Optional<MachineSettings> machine,
         @Setting(byDefault = "[]") List<PublishedPort> hostPorts,
         @SinceLevel(2) @Setting(byDefault = "false") boolean disposableDisk,
-        @SinceLevel(2) @Setting(byDefault = "false") boolean protect)
+        @SinceLevel(2) @Setting(byDefault = "false") boolean protect,
+        @SinceLevel(2) @Setting(byDefault = "[]") List<FileMount> files)
         implements InstanceOptionsBuilder.With {
 
     /** The options of an instance that sets none. */
     public static final InstanceOptions DEFAULT = new InstanceOptions(
-            Optional.empty(), RestartPolicy.ALWAYS, 0, 0, 0, List.of(), "", Optional.empty(), List.of(), false, false);
+            Optional.empty(),
+            RestartPolicy.ALWAYS,
+            0,
+            0,
+            0,
+            List.of(),
+            "",
+            Optional.empty(),
+            List.of(),
+            false,
+            false,
+            List.of());
 
     /** The upper bound of the shutdown timeout and the boot delay. */
     public static final int MAX_SECONDS = 3600;
@@ -62,6 +76,12 @@ public record InstanceOptions(
         FieldChecks.range("bootOrder", bootOrder, 0, MAX_BOOT_ORDER);
         FieldChecks.range("bootDelaySeconds", bootDelaySeconds, 0, MAX_SECONDS);
         hostPorts = PublishedPort.checked("hostPorts", hostPorts);
+        files = List.copyOf(files);
+        FieldChecks.maxCount("files", files.size(), FileMount.MAX_MOUNTS);
+        FieldChecks.require(
+                files.stream().map(FileMount::path).distinct().count() == files.size(),
+                "files",
+                "cannot have a path twice.");
         volumes = List.copyOf(volumes);
         FieldChecks.maxCount("volumes", volumes.size(), MAX_VOLUMES);
         List<String> paths = volumes.stream()

@@ -99,4 +99,18 @@ public record InstanceStatus(
             return this == MOVING || this == UNREACHABLE;
         }
     }
+
+    /**
+     * Returns whether this generation of an instance has exited with 0, and so stays stopped under the policy
+     * on-failure.
+     */
+    public boolean hasCompleted(InstanceSpec spec, long generation) {
+        return state == State.STOPPED
+                && spec.wantsToRun()
+                && spec.onWorker()
+                        .filter(each -> each.options().restart() == InstanceOptions.RestartPolicy.ON_FAILURE)
+                        .isPresent()
+                && applied.filter(each -> each.generation() == generation).isPresent()
+                && lastExit.filter(InstanceExit::isCompletion).isPresent();
+    }
 }

@@ -2,6 +2,7 @@ package dev.covey.model.guests;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.net.HostPort;
 import java.util.List;
 
@@ -14,6 +15,8 @@ import java.util.List;
  * @param peers ordered by key
  * @param neighbours the instances that have a name in the network, ordered by address
  * @param services the elastic clusters in the network, oldest first
+ * @param groups the addresses that may exchange traffic, for each network group; none if all may
+ * @param confined addresses of the instances that may not reach anything outside the network
  */
 public record SegmentSpec(
         String network,
@@ -21,8 +24,17 @@ public record SegmentSpec(
         String range,
         List<Peer> peers,
         List<Neighbour> neighbours,
-        List<ClusterService> services)
+        List<ClusterService> services,
+        @SinceLevel(2) List<AddressGroup> groups,
+        @SinceLevel(2) List<String> confined)
         implements ResourceSpec {
+
+    /**
+     * One network group.
+     *
+     * @param addresses those of its instances and the virtual ones of its services, ascending
+     */
+    public record AddressGroup(String name, List<String> addresses) {}
 
     /**
      * Another worker with instances in the same network.

@@ -3,6 +3,7 @@ package dev.covey.model.guests;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
+import dev.covey.model.NeedsLevel;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.SealedSecret;
@@ -10,6 +11,8 @@ import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.Claimant;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.storage.FileMount;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +42,11 @@ public record WorkerInstanceSpec(
         Optional<Owner> owner,
         LaunchSettings setting,
         InstanceOptions options)
-        implements InstanceSpec, Claimant, WorkerInstanceSpecBuilder.With {
+        implements InstanceSpec, Claimant, NeedsLevel, WorkerInstanceSpecBuilder.With {
 
     static final int MAX_TEXT_LENGTH = 4096;
     private static final int MAX_ENTRIES = 64;
+    private static final int MAX_VARIABLES = 512;
 
     /** Creates an instance with the default options. */
     public WorkerInstanceSpec(
@@ -97,11 +101,23 @@ public record WorkerInstanceSpec(
         command.forEach(word -> FieldChecks.require(
                 InstanceSpec.isText(word), "command", "must have arguments of at most 4096 characters, without NUL."));
         environment = Map.copyOf(environment);
-        FieldChecks.maxCount("environment", environment.size(), MAX_ENTRIES);
+        FieldChecks.maxCount("environment", environment.size(), MAX_VARIABLES);
         for (String name : environment.keySet()) {
-            boolean plain = name.matches("[A-Za-z_][A-Za-z0-9_]{0,127}");
-            FieldChecks.that(plain, "environment", "names of letters, digits and _", name);
+            boolean plain = name.matches("[A-Za-z0-9_][A-Za-z0-9_.:-]{0,127}");
+            FieldChecks.that(plain, "environment", "names of letters, digits and _.:-", name);
         }
+        FieldChecks.require(
+                !setting.process().readOnlyRoot()
+                        || (setting.keypair().isEmpty()
+                                && setting.userData().isEmpty()
+                                && options.sshKey().isEmpty()),
+                "readOnlyRoot",
+                "cannot be combined with an SSH key or user data, which are written to the container's disk.");
+        FieldChecks.require(
+                options.machine().isEmpty()
+                        || ports.stream().allMatch(port -> port.address().isEmpty()),
+                "ports",
+                "cannot have an address for a virtual machine.");
         for (SecretBinding secret : setting.secrets()) {
             FieldChecks.require(
                     !environment.containsKey(secret.target()),
@@ -114,6 +130,21 @@ public record WorkerInstanceSpec(
     @Override
     public WorkerInstanceSpec running(boolean now) {
         return withRunning(now);
+    }
+
+    @Override
+    public Optional<String> valueOfLevel2() {
+        return environment.size() > MAX_ENTRIES
+                ? Optional.of("more than %d variables".formatted(MAX_ENTRIES))
+                : environment.keySet().stream()
+                        .filter(name -> !name.matches("[A-Za-z_][A-Za-z0-9_]*"))
+                        .min(Comparator.naturalOrder())
+                        .map("the variable name '%s'"::formatted);
+    }
+
+    /** Returns the ids of the images that it needs: its own, and the archives of its files. */
+    public Stream<String> images() {
+        return Stream.concat(Stream.of(image), options.files().stream().map(FileMount::image));
     }
 
     /** Returns a copy with other options. */
@@ -151,7 +182,7 @@ public record WorkerInstanceSpec(
                 InstanceClass.KEEP,
                 Optional.of(cluster),
                 setting.at(address),
-                options.withHostPorts(List.of()));
+                options.withHostPorts(List.of()).withProtect(false));
     }
 
     @Override

@@ -30,6 +30,7 @@ import dev.covey.agent.guests.migration.MigrationReceiver;
 import dev.covey.agent.guests.migration.MigrationSender;
 import dev.covey.agent.guests.network.MemberPortGuard;
 import dev.covey.agent.guests.network.NameServers;
+import dev.covey.agent.guests.network.NetworkGroupFilter;
 import dev.covey.agent.guests.network.NetworkGuard;
 import dev.covey.agent.guests.network.NetworkReconciler;
 import dev.covey.agent.guests.network.ServiceReconciler;
@@ -167,6 +168,7 @@ public final class GuestComponent implements AgentProduct {
                 loop("member-ports", memberPorts),
                 loop("name-servers", nameServers),
                 loop("services", new ServiceReconciler(node, desired, host, guard, report)),
+                loop("network-groups", new NetworkGroupFilter(node, desired, host, guard, report)),
                 loop("networks", new NetworkReconciler(desired, tunnels, engines.names(), guard, report)))) {
             desired.onChange(each::wake);
             each.start();

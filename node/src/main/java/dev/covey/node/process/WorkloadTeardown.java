@@ -6,6 +6,7 @@ import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.network.MemberPortGuard;
 import dev.covey.agent.guests.network.NameServers;
+import dev.covey.agent.guests.network.NetworkGroupFilter;
 import dev.covey.agent.guests.network.ServiceReconciler;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
@@ -45,6 +46,7 @@ final class WorkloadTeardown {
             HostState host = HostState.unwatched(HostPrograms.system(), tasks, Clock.system());
             MemberPortGuard.table(node.nodeId(), host).delete();
             ServiceReconciler.table(node.nodeId(), host).delete();
+            NetworkGroupFilter.table(node.nodeId(), host).delete();
             new FloatingAddressDriver(directory.agent().resolve("floating"), host).keepOnly(List.of());
         }
     }

@@ -34,7 +34,11 @@ record AppliedSettings(Path directory) {
             "network", InstanceItem::getNetwork,
             "sshKey", InstanceItem::getAuthorizedKey,
             "userData", InstanceItem::getUserData,
-            "privileges", item -> List.of(item.getCapabilitiesList(), ContainerLimits.processes(item)),
+            "privileges",
+                    item -> List.of(
+                            item.getCapabilitiesList(),
+                            item.getDroppedCapabilitiesList(),
+                            ContainerLimits.processes(item)),
             "volumes",
                     item -> item.getVolumesList().stream()
                             .map(volume -> List.of(volume.getId(), volume.getPath(), volume.getReadOnly()))
@@ -42,6 +46,7 @@ record AppliedSettings(Path directory) {
 
     static {
         FIXED.put("secrets", InstanceItem::getSecretsList);
+        FIXED.put("files", InstanceItem::getFilesList);
         FIXED.put("process", InstanceItem::getProcess);
         FIXED.put(InstanceEngine.Details.VERSION, InstanceItem::getUpdatedAtMillis);
     }

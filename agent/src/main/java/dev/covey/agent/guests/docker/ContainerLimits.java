@@ -28,6 +28,7 @@ final class ContainerLimits {
         for (String name : ContainerPrivileges.DROPPED_BY_DEFAULT) {
             (instance.getCapabilitiesList().contains(name) ? added : dropped).add(name);
         }
+        instance.getDroppedCapabilitiesList().forEach(dropped::add);
         if (!instance.getCapabilitiesList().contains(ContainerPrivileges.NEW_PRIVILEGES)) {
             host.putArray("SecurityOpt").add("no-new-privileges");
         }
@@ -42,7 +43,14 @@ final class ContainerLimits {
                     .put("Soft", Long.parseLong(parts[1]))
                     .put("Hard", Long.parseLong(parts[parts.length - 1]));
         }
-        return host;
+        for (String mount : instance.getProcess().getTmpfsList()) {
+            String[] parts = mount.split(":", 2);
+            host.withObjectProperty("Tmpfs").put(parts[0], parts.length > 1 ? parts[1] : "");
+        }
+        if (instance.getProcess().getInit()) {
+            host.put("Init", true);
+        }
+        return host.put("ReadonlyRootfs", instance.getProcess().getReadOnlyRoot());
     }
 
     static long processes(InstanceItem instance) {

@@ -72,7 +72,9 @@ record DeclaredVolumes(Path directory) {
         return of(instance.getId()).stream()
                 .filter(kept -> kept.path().matches("[^:,]+")
                         && instance.getVolumesList().stream()
-                                .noneMatch(volume -> volume.getPath().equals(kept.path())))
+                                .noneMatch(volume -> volume.getPath().equals(kept.path()))
+                        && instance.getFilesList().stream()
+                                .noneMatch(files -> files.getPath().equals(kept.path())))
                 .map(kept -> kept.name() + ":" + kept.path())
                 .toList();
     }

@@ -12,7 +12,6 @@ import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
-import dev.covey.model.guests.NetworkNames;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
@@ -20,7 +19,6 @@ import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
-import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -67,7 +65,7 @@ public final class DockerEngine implements InstanceEngine {
     private final Storage storage;
     private final Clock clock;
     private final AppliedSettings applied;
-    private final SecretMounts secrets;
+    private final ContainerMounts mounts;
     private final DeclaredVolumes declared;
     private final ContainerRoots roots;
     private final ImageLoader images;
@@ -122,13 +120,14 @@ public final class DockerEngine implements InstanceEngine {
         this.clock = clock;
         this.pauses = new ContainerPauses(clock);
         this.applied = new AppliedSettings(storage.directory());
-        this.secrets = new SecretMounts(storage.directory());
         this.declared = new DeclaredVolumes(storage.directory());
         this.users = new UserNamespaces(environment, Path.of("/proc"));
         this.node = node;
         this.logs = logs;
         String repository = REPOSITORY + node;
         this.programs = host.programs();
+        this.mounts = new ContainerMounts(
+                storage.mounts(), declared, new SecretMounts(storage.directory()), new FileArchives(storage, programs));
         this.networks = new DockerNetworks(node, files, programs);
         this.choice = new EngineChoice(
                 node,
@@ -205,7 +204,7 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public boolean needsImage(InstanceItem instance) throws InstanceException {
-        return !exists(imageOf(instance));
+        return !exists(imageOf(instance)) || mounts.lacksArchives(instance);
     }
 
     @Override
@@ -243,9 +242,8 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public boolean loadImage(InstanceItem instance, ImageFetcher files) throws InstanceException {
-        return instance.getLayout().equals("layers")
-                ? images.loadLayers(instance, files)
-                : InstanceEngine.super.loadImage(instance, files);
+        boolean hasImage = exists(imageOf(instance)) || images.load(instance, files);
+        return mounts.loadArchives(instance, files) && hasImage;
     }
 
     @Override
@@ -323,7 +321,7 @@ public final class DockerEngine implements InstanceEngine {
     }
 
     private ObjectNode settings(DockerConnection docker, InstanceItem instance, String image) throws IOException {
-        ObjectNode container = Json.object().put("Image", image).put("Hostname", NetworkNames.host(instance.getName()));
+        ObjectNode container = Json.object().put("Image", image);
         container.putObject("Labels").put(NODE, node).put(INSTANCE, instance.getId());
         container.putObject("Volumes");
         instance.getEnvironmentList().forEach(container.putArray("Env")::add);
@@ -336,13 +334,7 @@ public final class DockerEngine implements InstanceEngine {
         } else {
             networks.attachAlone(docker, instance, container);
         }
-        for (VolumeItem volume : instance.getVolumesList()) {
-            // The z has SELinux label the files, and is ignored elsewhere. A user namespace must repeat nodev.
-            binds.add(storage.mounts().mountPoint(volume) + ":" + volume.getPath()
-                    + (volume.getReadOnly() ? ":ro,nodev,z" : ":rw,z"));
-        }
-        declared.binds(instance).forEach(binds::add);
-        secrets.write(instance).forEach(binds::add);
+        mounts.binds(instance).forEach(binds::add);
         users.configure(docker, container);
         if (loadProfile(docker)) {
             host.withArrayProperty("SecurityOpt").add("apparmor=" + AppArmorProfile.NAME);
@@ -442,7 +434,7 @@ public final class DockerEngine implements InstanceEngine {
 
     private void fillVolumes(InstanceItem instance) throws IOException {
         String id = instance.getId();
-        new VolumeFiller(roots, storage.mounts(), declared, programs)
+        new VolumeFiller(roots, storage.mounts(), declared, mounts.archives(), programs)
                 .fill(instance, scratch(id, ScratchFile.OLD_VOLUME), scratch(id, ScratchFile.NEW_VOLUME));
     }
 
@@ -557,7 +549,7 @@ public final class DockerEngine implements InstanceEngine {
             return removeRoot(instance);
         });
         PublishedPorts.resetUdpFlows(programs, applied.ports(instance));
-        secrets.delete(instance);
+        mounts.delete(instance);
         for (ScratchFile file : ScratchFile.values()) {
             SecretFile.delete(scratch(instance, file));
         }

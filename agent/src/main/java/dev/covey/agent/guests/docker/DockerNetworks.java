@@ -41,7 +41,7 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
             exposed.putObject(inside);
             bindings.withArrayProperty(inside)
                     .addObject()
-                    .put("HostIp", "")
+                    .put("HostIp", port.getAddress())
                     .put("HostPort", String.valueOf(port.getOutside()));
         }
     }

@@ -56,8 +56,19 @@ final class ImageLoader {
         });
     }
 
-    /** Imports a pulled image. Returns false while some of its files are still being downloaded. */
-    boolean loadLayers(InstanceItem instance, ImageFetcher files) throws InstanceException {
+    /** Imports an instance's image. Returns false while some of its files are still being downloaded. */
+    boolean load(InstanceItem instance, ImageFetcher files) throws InstanceException {
+        if (instance.getLayout().equals("layers")) {
+            return loadLayers(instance, files);
+        }
+        Optional<Path> content = files.get(instance.getImage(), instance.getImageLength());
+        if (content.isPresent()) {
+            loadFile(instance.getImage(), instance.getLayout(), content.get());
+        }
+        return content.isPresent();
+    }
+
+    private boolean loadLayers(InstanceItem instance, ImageFetcher files) throws InstanceException {
         String image = instance.getImage();
         Optional<Path> file = files.get(image, instance.getImageLength());
         if (file.isEmpty()) {

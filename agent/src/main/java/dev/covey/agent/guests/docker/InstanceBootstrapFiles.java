@@ -50,6 +50,13 @@ record InstanceBootstrapFiles(InstanceItem instance) {
     /** Sets how the process of a new container starts. As in Docker, another entry point drops the image's command. */
     void setCommand(DockerConnection docker, String image, ObjectNode container) throws IOException {
         var process = instance.getProcess();
+        container.put(
+                "Hostname",
+                process.getHostname().isEmpty() ? NetworkNames.host(instance.getName()) : process.getHostname());
+        container.put("OpenStdin", process.getOpenStdin());
+        if (!process.getStopSignal().isEmpty()) {
+            container.put("StopSignal", process.getStopSignal());
+        }
         if (!process.getUser().isEmpty()) {
             container.put("User", process.getUser());
         }

@@ -18,7 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gives a container's new volumes the files that they would otherwise hide, as Docker does. Blocks. */
-record VolumeFiller(ContainerRoots roots, VolumeMounts mounts, DeclaredVolumes declared, HostPrograms programs) {
+record VolumeFiller(
+        ContainerRoots roots,
+        VolumeMounts mounts,
+        DeclaredVolumes declared,
+        FileArchives archives,
+        HostPrograms programs) {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeFiller.class);
 
     /** The agent's service may not set these (RestrictSUIDSGID). */
@@ -27,7 +32,7 @@ record VolumeFiller(ContainerRoots roots, VolumeMounts mounts, DeclaredVolumes d
     /** Fills the new volumes of a stopped container, with the help of two temporary files. */
     void fill(InstanceItem instance, Path complete, Path part) throws IOException {
         for (VolumeItem volume : instance.getVolumesList()) {
-            if (mounts.isNew(volume)) {
+            if (mounts.isNew(volume) && !archives.fill(instance, volume)) {
                 try {
                     declared.noteCopy(instance.getId(), volume);
                     if (collect(instance.getId(), volume.getPath(), complete, part)) {

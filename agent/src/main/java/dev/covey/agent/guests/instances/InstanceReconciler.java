@@ -9,6 +9,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.FilesItem;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
@@ -386,7 +387,10 @@ public final class InstanceReconciler implements StepLoop.Step {
                                 || lifecycles.get(one.getId()).awaitsImage())
                         .flatMap(one -> Stream.concat(
                                 Stream.of(one.getImage()),
-                                one.getLayersList().stream().map(Content::getDigest)))
+                                Stream.concat(
+                                                one.getLayersList().stream(),
+                                                one.getFilesList().stream().map(FilesItem::getArchive))
+                                        .map(Content::getDigest)))
                         .collect(Collectors.toSet()));
     }
 }

@@ -77,7 +77,7 @@ final class LifecycleEffects {
                 recordStop(
                         ExitReason.LEASE_EXPIRED,
                         "Its worker stopped it, because no master had renewed its lease in time");
-            case RECORD_EXIT -> goOnAfter(this::recordExit);
+            case RECORD_EXIT -> goOnAfter(() -> recordExit(false));
             case RECORD_CRASH -> goOnAfter(this::recordCrash);
             case RESET -> goOnAfter(this::reset);
             case SHUT_DOWN -> shutDown();
@@ -171,17 +171,17 @@ final class LifecycleEffects {
         return goOnAfter(() -> recordEnd(dependencies.exits().exit(reason, -1, what)));
     }
 
-    private void recordExit() throws InstanceException {
+    private void recordExit(boolean byItself) throws InstanceException {
         InstanceExit exit = dependencies.exits().inspect(one, container);
         // If the mark cannot be written, the state stays, and the next attempt writes it.
-        if (RestartRule.of(one).leavesStopped(exit)) {
+        if (RestartRule.of(one).leavesStopped(exit, byItself)) {
             marks.set(one, Mark.EXITED);
         }
         recordEnd(exit);
     }
 
     private void recordCrash() throws InstanceException {
-        recordExit();
+        recordExit(true);
         if (!marks.hasExited(one.getId())) {
             throw new InstanceException(exitMessage() + " It is started again.");
         }

@@ -10,6 +10,7 @@ import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.guests.NetworkNames;
 import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.SegmentItem;
 import dev.covey.wire.v1.ServiceItem;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Forwards the connections of this worker's instances from the virtual addresses of elastic clusters to their members.
@@ -84,6 +86,7 @@ public final class ServiceReconciler implements StepLoop.Step {
         StringBuilder forwarded = new StringBuilder();
         StringBuilder masqueraded = new StringBuilder();
         for (SegmentItem segment : segments) {
+            ownNames(segment).forEach(forwarded::append);
             segment.getServicesList().stream()
                     .filter(service -> service.getMembersCount() > 0)
                     .forEach(service -> forwarded.append(forwarding(segment, service)));
@@ -103,6 +106,21 @@ public final class ServiceReconciler implements StepLoop.Step {
         iifname "cvy-*" ip daddr %3$s reject
         }
         """.formatted(forwarded, masqueraded, NetworkNames.SERVICE_RANGE);
+    }
+
+    /**
+     * A member reaches itself by its service's name, so a health check can use that name before the member is healthy.
+     */
+    private Stream<String> ownNames(SegmentItem segment) {
+        return desired.withPrefix("instance/").items().values().stream()
+                .map(Item::getInstance)
+                .filter(member -> !member.getService().isEmpty()
+                        && member.getNetwork().getNetwork().equals(segment.getNetwork()))
+                .flatMap(member -> segment.getServicesList().stream()
+                        .filter(service -> service.getId().equals(member.getService()))
+                        .map(service -> "iifname \"cvy-*\" ip saddr %1$s ip daddr %2$s dnat ip to %1$s\n"
+                                .formatted(member.getNetwork().getAddress(), service.getAddress())))
+                .sorted();
     }
 
     /** The choice is random, because every worker's counter would start at the same member after each change. */

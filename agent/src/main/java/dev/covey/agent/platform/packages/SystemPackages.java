@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,13 +32,15 @@ public final class SystemPackages {
     private static final Requirement CONNTRACK = new Requirement("conntrack", "conntrack", "conntrack-tools");
     private static final Requirement PODMAN = new Requirement("podman", "podman netavark iptables", "podman");
 
+    private static final Requirement INIT = new Requirement("catatonit", "catatonit", "podman");
+
     private SystemPackages() {}
 
     private static List<Requirement> of(ProgramSet set) {
         return switch (set) {
             case VPN -> List.of(NFT);
             case INSTANCES ->
-                List.of(NFT, IP, PODMAN, WG, WG_GO, DNSMASQ, CONNTRACK, new Requirement("mkfs.xfs", "xfsprogs"));
+                List.of(NFT, IP, PODMAN, INIT, WG, WG_GO, DNSMASQ, CONNTRACK, new Requirement("mkfs.xfs", "xfsprogs"));
             case BALANCER ->
                 List.of(NFT, new Requirement("haproxy", "haproxy"), new Requirement("keepalived", "keepalived"));
             case MACHINES ->
@@ -74,7 +77,8 @@ public final class SystemPackages {
 
     private static boolean isMet(HostPrograms programs, Requirement requirement) {
         return programs.find(requirement.program()).isPresent()
-                || (requirement.equals(PODMAN) && Files.exists(Path.of("/run/docker.sock")))
+                || (Set.of(PODMAN, INIT).contains(requirement) && Files.exists(Path.of("/run/docker.sock")))
+                || (requirement.equals(INIT) && Files.exists(Path.of("/usr/libexec/podman/catatonit")))
                 || (requirement.equals(WG_GO) && kernelHasWireGuard(programs));
     }
 

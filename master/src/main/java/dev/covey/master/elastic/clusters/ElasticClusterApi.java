@@ -34,6 +34,7 @@ import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
@@ -166,6 +167,14 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
                         (cluster, resources) -> rollbackTemplate(cluster.id(), resources)
                                 .map(id)
                                 .orElse("")));
+        kind.refersToAll(
+                GuestKinds.IMAGE,
+                (cluster, resources) -> Stream.of(
+                                ElasticSpec.of(cluster.spec()).map(ElasticSpec::member),
+                                rollbackTemplate(cluster.id(), resources))
+                        .flatMap(template -> template.flatMap(InstanceSpec::onWorker).stream())
+                        .flatMap(WorkerInstanceSpec::images)
+                        .toList());
         kind.refersToAll(
                 GuestKinds.SECRET,
                 (cluster, resources) -> Stream.of(

@@ -92,7 +92,7 @@ public record RollBackElasticCluster(
             patch.put("instancePort", target.instancePort());
         });
         // An earlier version must not hide the data of today.
-        patch.remove(List.of("volumes", "stateful", "together"));
+        patch.remove(List.of("volumes", "stateful", "together", "protect"));
         // Host ports belong to a version, and may have taken the place of the load balancers' port.
         boolean otherHostPorts = !patch.path("hostPorts")
                 .equals(Json.tree(InstanceTemplate.of(current)).path("hostPorts"));

@@ -110,6 +110,14 @@ final class ElasticReconciler {
 
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
     ReconcilePlan plan(int most) {
+        Optional<String> predecessor = inPlace.predecessor();
+        if (predecessor.isPresent()) {
+            String why =
+                    "It waits until '%s', whose service is deleted, has left its volume.".formatted(predecessor.get());
+            return save(
+                    before.withStatus(new ClusterStatus(ClusterStatus.State.PROVISIONING, why, List.of())),
+                    Optional.empty());
+        }
         List<JobRun> ended = jobs.runs().finish(builder);
         jobs.reportFailures(ended);
         ReleasePlanner release = new ReleasePlanner(jobs.runs(), before, context);

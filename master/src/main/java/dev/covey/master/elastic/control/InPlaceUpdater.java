@@ -48,6 +48,21 @@ record InPlaceUpdater(ElasticSpec spec, ElasticState state, ElasticController.Ow
         });
     }
 
+    /**
+     * Returns the name of an instance that must stop before this service takes over one of its volumes. Two servers
+     * would otherwise open the same data after a rename.
+     */
+    Optional<String> predecessor() {
+        return spec.member().onWorker().stream()
+                .flatMap(template -> PlacedVolume.attachedTo(resources, template).stream())
+                .filter(volume -> all.members().stream()
+                        .flatMap(member -> member.spec().onWorker().stream())
+                        .noneMatch(member -> member.mounts(volume.id())))
+                .flatMap(volume -> volume.orphanedUsers(resources))
+                .map(Resource::name)
+                .findFirst();
+    }
+
     /** Returns the steps without those that would replace the member, or start another one beside it. */
     ReplicaPlanner.Steps restrict(ReplicaPlanner.Steps steps) {
         return member().map(member -> new ReplicaPlanner.Steps(

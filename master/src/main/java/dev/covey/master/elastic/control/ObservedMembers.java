@@ -150,6 +150,9 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 .filter(each -> status.map(InstanceStatus::node).equals(Optional.of(each.node())));
         boolean running = status.filter(each -> each.state() == InstanceStatus.State.RUNNING)
                 .isPresent();
+        if (hasCompleted(instance)) {
+            return Optional.of(Presence.HEALTHY);
+        }
         // Until the worker has replaced the container, all reports are about the previous version.
         if (instance.spec().updatesInPlace()
                 && was.filter(seen -> seen.presence() == Presence.HEALTHY).isEmpty()) {
@@ -168,6 +171,14 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 .map(healthy -> healthy ? Presence.HEALTHY : Presence.SILENT);
     }
 
+    /** A member that has done its work needs neither a replacement nor a rollback. */
+    private static boolean hasCompleted(Resource<InstanceSpec, InstanceStatus> instance) {
+        return instance.status()
+                .filter(status ->
+                        status.hasCompleted(instance.spec(), instance.meta().generation()))
+                .isPresent();
+    }
+
     private Optional<ElasticState.Crashes> crashes(
             Resource<InstanceSpec, InstanceStatus> instance, Optional<Seen> was) {
         boolean stable = was.filter(seen -> seen.presence() == Presence.HEALTHY
@@ -177,7 +188,7 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 was.flatMap(Seen::crashes).map(old -> stable ? new ElasticState.Crashes(0, old.last()) : old);
         return instance.status()
                 .flatMap(InstanceStatus::lastExit)
-                .filter(InstanceExit::isCausedByInstance)
+                .filter(exit -> exit.isCausedByInstance() && !hasCompleted(instance))
                 .map(InstanceExit::at)
                 .filter(at -> known.filter(old -> old.last().equals(at)).isEmpty())
                 .map(at -> new ElasticState.Crashes(

@@ -142,7 +142,7 @@ record AddDomain(
 
     private int port(Resource<InstanceSpec, InstanceStatus> instance) {
         List<Integer> published = instance.spec().ports().stream()
-                .filter(each -> !each.usesUdp())
+                .filter(each -> each.leadsTo(each.inside()))
                 .map(PublishedPort::inside)
                 .distinct()
                 .toList();

@@ -28,7 +28,18 @@ public enum ApplicationKind {
 
     /** The settings of a job. */
     @OmitsSettings(
-            names = {"cloud", "job", "stateful", "hostPorts", "aliases", "rollout", "rebalance", "dnsName"},
+            names = {
+                "cloud",
+                "job",
+                "stateful",
+                "hostPorts",
+                "aliases",
+                "rollout",
+                "rebalance",
+                "dnsName",
+                "protect",
+                "restartPolicy"
+            },
             parts = {
                 ScalingPolicy.class,
                 ElasticSpec.ListenerSpec.class,

@@ -17,6 +17,7 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.JobPolicy;
 import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.elastic.NetworkAccess;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.elastic.WorkloadShape;
@@ -48,6 +49,7 @@ public record ElasticSettings(
         @FlattenedFields ElasticSpec.ListenerSpec listener,
         @FlattenedFields LifecyclePolicy lifecycle,
         @FlattenedFields JobPolicy jobs,
+        @FlattenedFields NetworkAccess access,
 
         @Setting(byDefault = "[]", option = "--alias", label = "NAME")
         List<String> aliases,
@@ -121,6 +123,7 @@ public record ElasticSettings(
                 spec.listener(),
                 spec.lifecycle(),
                 spec.jobs(),
+                spec.access(),
                 spec.aliases(),
                 spec.defaultRollout(),
                 spec.rebalance(),
@@ -195,6 +198,7 @@ public record ElasticSettings(
         InstanceSpec asked = template.cloud().isEmpty()
                 ? template.onWorkers(base.filter(each -> !each.runsInCloud()), servesVpn(), resources, row, seals)
                 : inCloud(before, resources, row, seals);
+        FieldChecks.require(!jobs.job() || !template.protect(), "protect", "cannot be set for a job.");
         FieldChecks.require(
                 !jobs.job()
                         || asked.onWorker()
@@ -229,7 +233,8 @@ public record ElasticSettings(
                 rebalance,
                 before.flatMap(ElasticSpec::rollbackTo),
                 jobs,
-                aliases);
+                aliases,
+                access);
     }
 
     private void checkShape(Optional<ElasticSpec> before) {

@@ -15,6 +15,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.CloudSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
@@ -30,6 +31,8 @@ import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.FileMount;
+import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +55,10 @@ import java.util.Optional;
  * @param stateful Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and
  *     its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.
  * @param together Affinity group: its instances share a worker.
+ * @param protect Whether its volumes are replicated to another worker, where it starts if its own worker is lost. Like
+ *     any singleton, it stops while its worker reaches no master.
+ * @param restartPolicy Whether an instance that exits with 0 starts again (always), or has completed (onFailure).
+ * @param files Archives that are mounted read-only, or that fill the new volume at their path.
  */
 public record InstanceTemplate(
         @Setting(byDefault = "\"\"", option = Setting.NO_OPTION)
@@ -83,12 +90,25 @@ public record InstanceTemplate(
 
         @Setting(byDefault = "false") boolean stateful,
         @Setting(byDefault = "\"\"", label = "WORD") String together,
+        @Setting(byDefault = "false") boolean protect,
+
+        @Setting(byDefault = "\"always\"", option = "--restart", label = "always|onFailure")
+        InstanceOptions.RestartPolicy restartPolicy,
+
+        @Setting(byDefault = "[]", option = Setting.NO_OPTION)
+        List<FileMount> files,
+
         @FlattenedFields HealthCommand health) {
     /** The default time between SIGTERM and SIGKILL, as in Docker. */
     static final int SHUTDOWN_SECONDS = 10;
 
     public InstanceTemplate {
         stateful |= !volumes.isEmpty() || !hostPorts.isEmpty();
+        FieldChecks.require(!protect || !volumes.isEmpty(), "protect", "needs a volume with the service's data.");
+        FieldChecks.require(
+                restartPolicy != InstanceOptions.RestartPolicy.NEVER,
+                "restartPolicy",
+                "must be always or onFailure. Use a job for a command that must not be repeated.");
         FieldChecks.require(
                 stateful || together.isEmpty(),
                 "together",
@@ -99,6 +119,8 @@ public record InstanceTemplate(
     void requireNoContainerSettings(String reason) {
         launch.process().requireDefault(reason);
         FieldChecks.require(hostPorts.isEmpty(), "hostPorts", reason);
+        FieldChecks.require(files.isEmpty(), "files", reason);
+        FieldChecks.require(restartPolicy == InstanceOptions.RestartPolicy.ALWAYS, "restartPolicy", reason);
         FieldChecks.require(!stateful, volumes.isEmpty() ? "stateful" : "volumes", reason);
         FieldChecks.require(health.equals(HealthCommand.DEFAULT), "healthCommand", reason);
     }
@@ -107,6 +129,8 @@ public record InstanceTemplate(
     public static InstanceTemplate of(ElasticSpec spec) {
         InstanceSpec member = spec.member();
         LaunchInput launch = LaunchInput.of(member);
+        InstanceOptions options =
+                member.onWorker().map(WorkerInstanceSpec::options).orElse(InstanceOptions.DEFAULT);
         return new InstanceTemplate(
                 member.setting().cloud(),
                 member.image(),
@@ -125,6 +149,9 @@ public record InstanceTemplate(
                 spec.hostPorts(),
                 spec.shape().keepsData(),
                 member.onWorker().map(each -> each.placement().together()).orElse(""),
+                options.protect(),
+                options.restart(),
+                options.files(),
                 member.setting().health());
     }
 
@@ -150,22 +177,48 @@ public record InstanceTemplate(
                 servesVpn ? ElasticWorkerSetup.COMMAND : launch.command(),
                 SealedEnvironment.changed(environment, launch.environment(), row, seals),
                 List.of(),
-                new InstanceSpec.Placement("", zone, "", together),
-                stateful ? InstanceClass.KEEP : InstanceClass.REPLICA,
+                new InstanceSpec.Placement(workerWithAddress(resources), zone, "", together),
+                protect ? InstanceClass.SINGLETON : stateful ? InstanceClass.KEEP : InstanceClass.REPLICA,
                 Optional.empty(),
                 launch.onWorker(before.map(InstanceSpec::setting).orElse(LaunchSettings.NONE), resources, row, seals)
                         .withHealth(health),
                 InstanceOptions.DEFAULT
                         .withShutdownSeconds(shutdownSeconds)
                         .withHostPorts(hostPorts)
+                        .withProtect(protect)
+                        .withRestart(restartPolicy)
+                        .withFiles(files)
                         .withSize(Optional.of(size).filter(_ -> flavorId.isEmpty())));
         if (InstanceShape.isMachine(resources, template)) {
             requireNoContainerSettings("cannot be set for virtual machines.");
         }
         for (InstanceSettings.MountRequest mount : volumes) {
-            template = VolumeAttachments.mounting(resources, template, mount);
+            template = VolumeAttachments.mountingInTemplate(resources, template, mount);
+        }
+        for (FileMount archive : files) {
+            FieldChecks.require(
+                    ImageChecks.requireComplete(resources, archive.image())
+                                            .spec()
+                                            .layout()
+                                    == ImageSpec.Layout.ROOT
+                            && resources.exists(GuestKinds.IMAGE, archive.image()),
+                    "files",
+                    "must name the ids of images that are tar archives.");
         }
         return template;
+    }
+
+    /** Returns the id of the worker that has the address of a host port; empty if any worker will do. */
+    private String workerWithAddress(Resources resources) {
+        return hostPorts.stream()
+                .filter(port -> !port.address().isEmpty() && !port.isOnLoopback())
+                .flatMap(port -> resources.stream(CoreKinds.NODE)
+                        .filter(node -> List.of(
+                                        node.spec().address(), node.spec().publicAddress())
+                                .contains(port.address())))
+                .map(Resource::id)
+                .findFirst()
+                .orElse("");
     }
 
     /** Returns the specification of a cloud server. The image, flavor, network and keypair are the cloud's own. */
@@ -184,6 +237,7 @@ public record InstanceTemplate(
         FieldChecks.require(zone.isEmpty(), "zone", notInCloud);
         FieldChecks.require(shutdownSeconds == SHUTDOWN_SECONDS, "shutdownSeconds", notInCloud);
         FieldChecks.require(launch.privileges().capabilities().isEmpty(), "capabilities", notInCloud);
+        FieldChecks.require(launch.privileges().droppedCapabilities().isEmpty(), "droppedCapabilities", notInCloud);
         FieldChecks.require(launch.privileges().equals(ContainerPrivileges.DEFAULT), "maxProcesses", notInCloud);
         String network = launch.backendNetwork().isEmpty() ? where.spec().network() : launch.backendNetwork();
         return new CloudServerSpec(

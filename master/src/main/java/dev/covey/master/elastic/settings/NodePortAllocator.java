@@ -19,6 +19,11 @@ public final class NodePortAllocator {
 
     private final Set<Integer> taken = new HashSet<>();
 
+    /** Returns whether a port is among those that it chooses from. */
+    public static boolean isInRange(int port) {
+        return port >= FIRST && port <= LAST;
+    }
+
     /** Creates an allocator for one transaction. */
     public NodePortAllocator(Resources resources) {
         ClaimRegistry.of(resources).all().forEach(claim -> {

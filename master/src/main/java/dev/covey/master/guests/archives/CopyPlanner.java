@@ -155,7 +155,7 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
                     manifest.kind(),
                     Optional.empty(),
                     setting(resources, manifest.access(), meta.id(), builder),
-                    manifest.options().withVolumes(mounts));
+                    manifest.options().withVolumes(mounts).withFiles(List.of()));
             return CommandPlan.of(builder.create(meta, spec), key, "name " + target.name());
         });
     }

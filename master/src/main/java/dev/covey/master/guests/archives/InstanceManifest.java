@@ -189,6 +189,7 @@ public record InstanceManifest(
                         .size(Optional.of(InstanceShape.size(resources, spec)))
                         .volumes(List.of())
                         .hostPorts(List.of())
+                        .files(List.of())
                         .build(),
                 disks);
     }

@@ -26,12 +26,14 @@ import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.guests.SecretBinding;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.FileMount;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.FilesItem;
 import dev.covey.wire.v1.HealthItem;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
@@ -302,9 +304,10 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setOwnFileSystem(size.diskBytes() > 0
                         && FeatureLevel.of(resources.view()).number() >= 2)
                 .addAllCapabilities(spec.setting().privileges().capabilities())
+                .addAllDroppedCapabilities(spec.setting().privileges().droppedCapabilities())
                 .setMaxProcesses(spec.setting().privileges().maxProcesses())
                 .addAllCommand(spec.command())
-                .setProtect(options.protect())
+                .setProtect(options.protect() && spec.owner().isEmpty())
                 .setShutdownSeconds(options.shutdownSeconds())
                 .setBootOrder(options.bootOrder())
                 .setBootDelaySeconds(options.bootDelaySeconds());
@@ -314,6 +317,8 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         if (spec.owner().filter(InstanceSpec.Owner::isJob).isPresent()) {
             item.setRestartPolicy("once");
         }
+        spec.owner().filter(InstanceSpec.Owner::isMember).ifPresent(owner -> addMembership(item, owner, options));
+        addFiles(item, options);
         if (!spec.image().isEmpty()) {
             ImageSpec image = resources.require(GuestKinds.IMAGE, spec.image()).spec();
             item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()));
@@ -333,13 +338,32 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .forEach(port -> item.addPorts(PortItem.newBuilder()
                         .setOutside(port.outside())
                         .setInside(port.inside())
-                        .setUdp(port.usesUdp())));
+                        .setUdp(port.usesUdp())
+                        .setAddress(port.address())));
         addAccess(item, spec, sealedFor);
         addProcess(item, spec.setting().process());
         spec.updatedAt().ifPresent(at -> item.setUpdatedAtMillis(at.toEpochMilli()));
         spec.owner()
                 .flatMap(InstanceSpec.Owner::memberVersion)
                 .ifPresent(version -> addHealth(item.setVersion(spec.updatesInPlace() ? version : 0), spec));
+    }
+
+    private static void addMembership(InstanceItem.Builder item, InstanceSpec.Owner owner, InstanceOptions options) {
+        item.setService(owner.cluster());
+        if (options.restart() == InstanceOptions.RestartPolicy.ON_FAILURE) {
+            item.setRestartPolicy("untilDone");
+        }
+    }
+
+    private void addFiles(InstanceItem.Builder item, InstanceOptions options) {
+        for (FileMount files : options.files()) {
+            ImageSpec archive =
+                    resources.require(GuestKinds.IMAGE, files.image()).spec();
+            item.addFiles(FilesItem.newBuilder()
+                    .setPath(files.path())
+                    .setEntry(files.entry())
+                    .setArchive(Content.newBuilder().setDigest(archive.digest()).setLength(archive.bytes())));
+        }
     }
 
     private static void addProcess(InstanceItem.Builder item, ContainerProcess process) {
@@ -349,7 +373,13 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     .setUser(process.runAs())
                     .setWorkingDirectory(process.workingDirectory())
                     .setSharedMemoryBytes(process.sharedMemoryBytes())
-                    .addAllUlimits(process.ulimits()));
+                    .addAllUlimits(process.ulimits())
+                    .setInit(process.init())
+                    .setReadOnlyRoot(process.readOnlyRoot())
+                    .addAllTmpfs(process.tmpfs())
+                    .setHostname(process.hostname())
+                    .setStopSignal(process.stopSignal())
+                    .setOpenStdin(process.openStdin()));
         }
     }
 

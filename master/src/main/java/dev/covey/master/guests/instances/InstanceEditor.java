@@ -59,7 +59,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 hardware,
                 List.of(),
                 false,
-                false);
+                false,
+                List.of());
         return new WorkerInstanceSpec(
                 image.id(),
                 "",
@@ -196,7 +197,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                                 hardware.bridges().orElse(List.of()))),
                 old.hostPorts(),
                 settings.disposableDisk(),
-                settings.protect());
+                settings.protect(),
+                old.files());
     }
 
     private static InstanceOptions.RestartPolicy usualRestartPolicy(boolean machine) {

@@ -22,6 +22,7 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
@@ -87,6 +88,11 @@ public final class InstanceKind {
         var kind = ResourceKind.of(GuestKinds.INSTANCE, InstanceView.class, InstanceView::of)
                 .writtenBy(AccessLevel.OPERATOR);
         references(kind::refersTo);
+        kind.refersToAll(
+                GuestKinds.IMAGE,
+                (instance, _) -> instance.spec().onWorker().stream()
+                        .flatMap(WorkerInstanceSpec::images)
+                        .toList());
         kind.refersToAll(GuestKinds.SECRET, (instance, _) -> SecretBindings.ids(instance.spec()));
         return kind.settings(ResourceSettings.mapped(InstanceSettings.class, new InstanceMapping(seals)))
                 .updateSummary("Changes an instance. status.applied lists what waits for a restart.")

@@ -32,6 +32,7 @@ public record LaunchFields(
         boolean userData,
         List<String> capabilities,
         int maxProcesses,
+        List<String> droppedCapabilities,
         @FlattenedFields ContainerProcess process,
         List<String> command,
         List<String> environment,
@@ -52,6 +53,7 @@ public record LaunchFields(
                 setting.userData().isPresent(),
                 setting.privileges().capabilities(),
                 setting.privileges().maxProcesses(),
+                setting.privileges().droppedCapabilities(),
                 setting.process(),
                 spec.onWorker().map(WorkerInstanceSpec::command).orElse(List.of()),
                 spec.onWorker().stream()

@@ -106,8 +106,8 @@ public final class ProtectionController implements Controller {
         Resources resources = context.resources();
         return resources
                 .get(GuestKinds.WORKER_INSTANCE, key)
-                .filter(instance -> instance.spec().options().protect()
-                        && instance.spec().owner().isEmpty())
+                .filter(instance ->
+                        instance.spec().options().protect() && instance.spec().keepsData())
                 .filter(instance -> instance.status()
                         .filter(status -> !status.node().isEmpty()
                                 && !status.state().isWithdrawn()
@@ -126,6 +126,8 @@ public final class ProtectionController implements Controller {
         List<String> paths = ObservedInstance.of(context.view(), instance.id())
                 .filter(report ->
                         report.node().equals(node) && spec.options().machine().isEmpty())
+                // The template of a service says which volumes its member has.
+                .filter(_ -> spec.owner().isEmpty())
                 .stream()
                 .flatMap(report -> report.declaredPaths().stream())
                 .filter(path -> path.length() > 1 && VolumeMount.isPlain(path))

@@ -19,6 +19,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The rules for attaching a volume, which creating an instance and attaching later share. */
@@ -41,25 +42,38 @@ public final class VolumeAttachments {
         if (volume.spec().instance().equals(id)) {
             requireDetached(resources, volume);
         }
+        requireSameClass(resources, volume, instance, _ -> true);
+        requireClassAllowsSharing(resources, volume, "", instance);
         WorkerInstanceSpec next = mounting(resources, instance, request);
         volume.users(resources).forEach(user -> InstanceMigration.requireNone(resources, user, builder));
         builder.update(volume.resource(), volume.spec().attachedTo(id));
         return next;
     }
 
-    /** Returns an instance or the template of an elastic cluster with one more volume, or refuses that. */
-    public static WorkerInstanceSpec mounting(
-            Resources resources, WorkerInstanceSpec instance, InstanceSettings.MountRequest request) {
-        PlacedVolume volume = PlacedVolume.find(resources, request.volume());
-        String path = request.path().orElse("");
-        boolean readOnly = request.readOnly().orElse(false);
-        if (!instance.canShareVolumes()
-                || !volume.users(resources).stream()
-                        .allMatch(user -> user.spec().canShareVolumes())) {
-            requireDetached(resources, volume);
-        }
+    /**
+     * Returns the template of a service or a job with one more volume, or refuses that. Services that share a volume
+     * get their new class one after the other, and none of them fails over until all are singletons.
+     */
+    public static WorkerInstanceSpec mountingInTemplate(
+            Resources resources, WorkerInstanceSpec template, InstanceSettings.MountRequest request) {
+        requireSameClass(
+                resources,
+                PlacedVolume.find(resources, request.volume()),
+                template,
+                user -> user.owner().isEmpty());
+        return mounting(resources, template, request);
+    }
+
+    private static void requireSameClass(
+            Resources resources,
+            PlacedVolume volume,
+            WorkerInstanceSpec instance,
+            Predicate<WorkerInstanceSpec> compared) {
         volume.users(resources).stream()
-                .filter(user -> user.spec().kind() != instance.kind())
+                .filter(user -> instance.canShareVolumes()
+                        && user.spec().canShareVolumes()
+                        && compared.test(user.spec())
+                        && user.spec().kind() != instance.kind())
                 .findFirst()
                 .ifPresent(user -> {
                     throw CommandPreconditions.conflict(
@@ -70,7 +84,18 @@ public final class VolumeAttachments {
                                             user.name(),
                                             EnumNames.of(user.spec().kind())));
                 });
-        requireClassAllowsSharing(resources, volume, "", instance);
+    }
+
+    private static WorkerInstanceSpec mounting(
+            Resources resources, WorkerInstanceSpec instance, InstanceSettings.MountRequest request) {
+        PlacedVolume volume = PlacedVolume.find(resources, request.volume());
+        String path = request.path().orElse("");
+        boolean readOnly = request.readOnly().orElse(false);
+        if (!instance.canShareVolumes()
+                || !volume.users(resources).stream()
+                        .allMatch(user -> user.spec().canShareVolumes())) {
+            requireDetached(resources, volume);
+        }
         if (!volume.spec().filling().isEmpty()
                 || volume.spec().deleting()
                 || (volume.isShared() && isInOperation(resources, volume))) {

@@ -97,6 +97,8 @@ public final class NetworkController implements Controller {
                 .findFirst()
                 .map(segment -> segment.spec().services())
                 .orElse(List.of()));
+        List<SegmentSpec.AddressGroup> groups = directory.groups(services);
+        List<String> confined = directory.confined();
         Map<String, Set<String>> addresses = addresses(members);
         // Both workers of a migration have tunnels, so that only a route changes at the switch.
         members.stream()
@@ -108,8 +110,8 @@ public final class NetworkController implements Controller {
                     .flatMap(o -> peer(resources, node, o.getKey(), o.getValue()).stream())
                     .sorted(Comparator.comparing(Peer::key))
                     .toList();
-            SegmentSpec wanted =
-                    new SegmentSpec(network.id(), node, network.spec().range(), peers, neighbours, services);
+            SegmentSpec wanted = new SegmentSpec(
+                    network.id(), node, network.spec().range(), peers, neighbours, services, groups, confined);
             Resource<SegmentSpec, NoStatus> is = present.remove(node);
             if (is == null) {
                 String id = context.id(network.id() + " on " + node);

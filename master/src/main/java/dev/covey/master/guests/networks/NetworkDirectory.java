@@ -6,10 +6,12 @@ import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.NetworkAccess;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.NetworkNames;
+import dev.covey.model.guests.SegmentSpec;
 import dev.covey.model.guests.SegmentSpec.ClusterService;
 import dev.covey.model.guests.SegmentSpec.Neighbour;
 import dev.covey.runtime.resource.Resources;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -154,6 +157,48 @@ public final class NetworkDirectory {
                             services.add(new ClusterService(cluster.id(), names(cluster), address, serving)));
         }
         return services;
+    }
+
+    /** Returns the network groups that its services and jobs name. */
+    List<SegmentSpec.AddressGroup> groups(List<ClusterService> services) {
+        return clusters.stream()
+                .flatMap(cluster -> accessOf(cluster.id()).networkGroups().stream())
+                .distinct()
+                .sorted()
+                .map(group -> new SegmentSpec.AddressGroup(
+                        group,
+                        Stream.concat(
+                                        addresses(access -> access.isIn(group)),
+                                        services.stream()
+                                                .filter(service -> accessOf(service.cluster())
+                                                        .isIn(group))
+                                                .map(ClusterService::address))
+                                .sorted()
+                                .toList()))
+                .toList();
+    }
+
+    /** Returns the addresses of the instances that may not reach anything outside the network. */
+    List<String> confined() {
+        return addresses(NetworkAccess::internalOnly).sorted().toList();
+    }
+
+    /** Includes the instances without a worker, so that their rules arrive before they start. */
+    private Stream<String> addresses(Predicate<NetworkAccess> wanted) {
+        return instances.stream()
+                .filter(each -> wanted.test(each.spec()
+                        .owner()
+                        .map(owner -> accessOf(owner.cluster()))
+                        .orElse(NetworkAccess.OPEN)))
+                .map(each -> each.spec().setting().address());
+    }
+
+    private NetworkAccess accessOf(String cluster) {
+        return resources
+                .get(CoreKinds.CLUSTER, cluster)
+                .flatMap(found -> ElasticSpec.of(found.spec()))
+                .map(ElasticSpec::access)
+                .orElse(NetworkAccess.OPEN);
     }
 
     private static Optional<String> allocate(String name, Set<String> taken) {

@@ -8,6 +8,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.SegmentSpec;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.AddressGroupItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.NeighbourItem;
 import dev.covey.wire.v1.PeerItem;
@@ -45,10 +46,14 @@ public record SegmentAssignments() implements AssignmentSource {
         }
         for (SegmentSpec.ClusterService each : spec.services()) {
             item.addServices(ServiceItem.newBuilder()
+                    .setId(each.cluster())
                     .addAllNames(each.names())
                     .setAddress(each.address())
                     .addAllMembers(each.members()));
         }
+        spec.groups()
+                .forEach(group -> item.addGroups(AddressGroupItem.newBuilder().addAllAddresses(group.addresses())));
+        item.addAllConfined(spec.confined());
         return new PlacedItem(
                 spec.node(),
                 Item.newBuilder()

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.placement;
 
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -12,6 +13,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A volume with its pool and its location, which is the initial one until it has a status. */
 public record PlacedVolume(
@@ -198,5 +200,16 @@ public record PlacedVolume(
 
     PlacedVolume at(VolumeStatus.Location other) {
         return new PlacedVolume(resource, pool, other);
+    }
+
+    /**
+     * Returns the instances that still have it although their service is deleted. They may be finishing their requests.
+     */
+    public Stream<Resource<WorkerInstanceSpec, InstanceStatus>> orphanedUsers(Resources resources) {
+        return users(resources).stream()
+                .filter(user -> user.spec()
+                        .owner()
+                        .filter(owner -> !resources.exists(CoreKinds.CLUSTER, owner.cluster()))
+                        .isPresent());
     }
 }

@@ -133,7 +133,8 @@ abstract class PlacementFixture {
                 Optional.of(hardware),
                 List.of(),
                 false,
-                false);
+                false,
+                List.of());
         engine.seed.create(
                 "root",
                 VolumeSpec.of(GIBIBYTE, pool, new VolumeSpec.Origin("a", "", ""))

@@ -82,7 +82,8 @@ final class SharingGroupFailoverTest extends PlacementFixture {
                 Optional.empty(),
                 List.of(),
                 false,
-                false);
+                false,
+                List.of());
         return new WorkerInstanceSpec(
                 "web",
                 "",

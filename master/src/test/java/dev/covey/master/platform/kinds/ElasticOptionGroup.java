@@ -13,8 +13,11 @@ import java.util.stream.Stream;
 /** The groups of options in the help of services, jobs and elastic clusters, in their order. */
 enum ElasticOptionGroup {
     CONTAINER("Container", ""),
-    DATA("Data and placement", "volumes|stateful|together|zone|rebalance"),
-    NETWORK("Network", "backendNetwork|aliases|dnsName|hostPorts|keypair", ElasticSettings.BastionSettings.class),
+    DATA("Data and placement", "volumes|files|protect|stateful|together|zone|rebalance"),
+    NETWORK(
+            "Network",
+            "backendNetwork|networkGroups|internalOnly|aliases|dnsName|hostPorts|keypair",
+            ElasticSettings.BastionSettings.class),
     BALANCER("Load balancer", "", ElasticSpec.ListenerSpec.class, ClientPolicy.class, BackendPolicy.class),
     HEALTH("Health checks", "health.*|(startup|unhealthy)TimeoutSeconds"),
     SCALING("Scaling", "", ScalingPolicy.class),

@@ -34,6 +34,11 @@ public record VolumeMount(
                 && !(path + "/").matches(".*/\\.\\.?/.*");
     }
 
+    /** Returns whether files or memory can be mounted at this path of a container. */
+    public static boolean isInContainer(String path) {
+        return path.length() > 1 && isPlain(path) && !(path + "/").matches("/(proc|sys)/.*|/dev/");
+    }
+
     /** Creates a mount whose disk is known by the volume's name. */
     public VolumeMount(String volume, String path) {
         this(volume, path, "", false);
