@@ -19,6 +19,7 @@
     <module>wire</module>
     <module>master</module>
     <module>agent</module>
+    <module>compose</module>
     <module>cli</module>
     <module>importer</module>
     <module>simulation</module>
@@ -84,6 +85,7 @@
       <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-agent</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.covey</groupId><artifactId>covey-compose</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-node</artifactId><version>${project.version}</version></dependency>

@@ -32,7 +32,7 @@ final class LibraryFenceTest {
                 fence("tools.jackson.databind.ObjectMapper", 1, "model.json"),
                 fence("tools.jackson.databind.cfg.", 1, "model.json"),
                 fence("com.fasterxml.jackson.", ANY, "model.json", "master"),
-                fence("org.snakeyaml.", 2, "cli.apply", "cli.output"),
+                fence("org.snakeyaml.", 3, "cli.apply", "cli.output", "compose"),
                 fence("org.sqlite.", 1, "importer.database"),
                 fence("io.grpc.", ANY, "wire", "store", "agent.vpn.xray"),
                 fence(

@@ -1,13 +1,13 @@
-package dev.covey.cli.apply;
+package dev.covey.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.cli.client.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,16 +33,20 @@ final class ComposeVariablesTest {
     void aLineIsRead(String line, String value, @TempDir Path directory) throws IOException {
         Path file =
                 Files.writeString(directory.resolve(".env"), "# a comment\r\nFIRST=1\r\n\r\n" + line + "\r\nSET\r\n");
-        assertThat(new ComposeVariables(Map.of("SET", "x", "EMPTY", "")).parse(file, Files.readString(file)))
+        assertThat(variables(Map.of("SET", "x", "EMPTY", "")).parse(file, Files.readString(file)))
                 .isEqualTo(Map.of("FIRST", "1", "V", value, "SET", "x"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"V=hush$NO", "V=${hush", "V='hush", "hush hush", "V=${1hush}"})
+    @ValueSource(strings = {"V=hush${NO:?}", "V=${hush", "V='hush", "hush hush", "V=${1hush}"})
     void aMistakeIsReportedWithoutTheValue(String line, @TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve(".env"), line);
-        assertThatThrownBy(() -> new ComposeVariables(Map.of()).parse(file, Files.readString(file)))
-                .isInstanceOf(CliException.class)
+        assertThatThrownBy(() -> variables(Map.of()).parse(file, Files.readString(file)))
+                .isInstanceOf(ComposeException.class)
                 .hasMessageNotContaining("hush");
+    }
+
+    private static ComposeVariables variables(Map<String, String> values) {
+        return new ComposeVariables(name -> Optional.ofNullable(values.get(name)), (_, _) -> {});
     }
 }

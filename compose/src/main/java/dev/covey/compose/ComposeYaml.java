@@ -1,0 +1,139 @@
+package dev.covey.compose;
+
+import dev.covey.compose.ComposeValue.Absent;
+import dev.covey.compose.ComposeValue.Entries;
+import dev.covey.compose.ComposeValue.FileScope;
+import dev.covey.compose.ComposeValue.Items;
+import dev.covey.compose.ComposeValue.MergeTag;
+import dev.covey.compose.ComposeValue.Text;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/** Parses the YAML of one project. It builds no objects from tags, and bounds size, depth and aliases. Used once. */
+final class ComposeYaml {
+
+    static final int MAX_BYTES = 1 << 20;
+
+    private static final int MAX_DEPTH = 16;
+    private static final int MAX_ALIASES = 1000;
+
+    /** These bound what aliases, variables and includes can expand a project to. */
+    private static final int MAX_VALUES = 100_000;
+
+    private static final int MAX_CHARACTERS = 8 << 20;
+
+    private int values;
+    private long characters;
+
+    /**
+     * Returns the documents of a file.
+     *
+     * @param file its name in messages
+     * @throws ComposeException if it is not YAML
+     */
+    List<ComposeValue> parse(String file, String text, FileScope scope) {
+        LoadSettings settings = LoadSettings.builder()
+                .setSchema(new CoreSchema())
+                .setCodePointLimit(MAX_BYTES)
+                .setMaxAliasesForCollections(MAX_ALIASES)
+                .build();
+        characters += text.length();
+        try {
+            checkDepth(file, new Parse(settings).parseString(text));
+            List<ComposeValue> documents = new ArrayList<>();
+            for (Node root : new Compose(settings).composeAllFromString(text)) {
+                var empty = new ComposeValue("", place(file, root.getStartMark()), scope, new Absent(), MergeTag.NONE);
+                documents.add(read(file, root, empty, 0));
+            }
+            return documents;
+        } catch (MarkedYamlEngineException e) {
+            // The exception's own message quotes the line, which may hold a secret.
+            throw new ComposeException(
+                    "%s: This is not valid YAML: %s.".formatted(place(file, e.getProblemMark()), e.getProblem()));
+        } catch (YamlEngineException e) {
+            throw new ComposeException("%s: This is not valid YAML: %s.".formatted(file, e.getMessage()));
+        }
+    }
+
+    /** The parser does not recurse, but the composer does. */
+    private static void checkDepth(String file, Iterable<Event> events) {
+        int depth = 0;
+        for (Event event : events) {
+            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+            if (depth > MAX_DEPTH) {
+                throw new ComposeException("%s: The document has more than %d levels of nesting."
+                        .formatted(place(file, event.getStartMark()), MAX_DEPTH));
+            }
+        }
+    }
+
+    /** Returns {@code empty} with the content of a node. */
+    private ComposeValue read(String file, Node node, ComposeValue empty, int depth) {
+        if (++values > MAX_VALUES || characters > MAX_CHARACTERS || depth > MAX_DEPTH) {
+            throw new ComposeException(empty.place() + ": The file has too many values.");
+        }
+        if (node instanceof SequenceNode list) {
+            return empty.with(new Items(list.getValue().stream()
+                    .map(item -> read(file, item, at(file, empty.key(), item, item, empty.scope()), depth + 1))
+                    .toList()));
+        }
+        if (node instanceof MappingNode mapping) {
+            Map<String, ComposeValue> entries = new LinkedHashMap<>();
+            for (NodeTuple entry : mapping.getValue()) {
+                String name = entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
+                ComposeValue child = at(
+                        file,
+                        ComposeValue.childKey(empty.key(), name),
+                        entry.getKeyNode(),
+                        entry.getValueNode(),
+                        empty.scope());
+                child.require(
+                        entries.put(name, read(file, entry.getValueNode(), child, depth + 1)) == null,
+                        "is given twice.");
+            }
+            return empty.with(new Entries(entries));
+        }
+        return node instanceof ScalarNode scalar && !node.getTag().equals(Tag.NULL)
+                ? empty.with(new Text(expand(scalar, empty)))
+                : empty;
+    }
+
+    private String expand(ScalarNode scalar, ComposeValue at) {
+        String text = at.attempt(() -> at.scope().variables().expand(scalar.getValue()))
+                .orElse("");
+        characters += text.length();
+        return text;
+    }
+
+    private static ComposeValue at(String file, String key, Node line, Node value, FileScope scope) {
+        MergeTag merge = switch (value.getTag().getValue()) {
+            case "!reset" -> MergeTag.RESET;
+            case "!override" -> MergeTag.OVERRIDE;
+            default -> MergeTag.NONE;
+        };
+        return new ComposeValue(key, place(file, line.getStartMark()), scope, new Absent(), merge);
+    }
+
+    private static String place(String file, Optional<Mark> mark) {
+        return file + mark.map(at -> ":" + (at.getLine() + 1)).orElse("");
+    }
+}

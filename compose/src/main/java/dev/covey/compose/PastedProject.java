@@ -1,0 +1,68 @@
+package dev.covey.compose;
+
+import dev.covey.model.json.Json;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A project that consists of one Compose file and its {@code .env}, as they are pasted into the console.
+ *
+ * @param variables the text of {@code .env}
+ */
+public record PastedProject(String compose, String variables) implements ComposeSource {
+
+    private static final Path FILE = Path.of("/project/compose.yaml");
+
+    /** Translates it into the project with this name. */
+    public ComposeProject.Translation translate(String name) {
+        return ComposeProject.translate(this, List.of(FILE), Optional.of(name));
+    }
+
+    private Optional<String> find(Path path) {
+        return Optional.ofNullable(
+                Map.of(FILE, compose, FILE.resolveSibling(".env"), variables).get(path));
+    }
+
+    @Override
+    public Optional<String> variable(String name) {
+        return Optional.empty();
+    }
+
+    @Override
+    public PathType typeOf(Path path) {
+        return find(path).isPresent() ? PathType.FILE : PathType.MISSING;
+    }
+
+    @Override
+    public Optional<String> text(Path file, int maxBytes) {
+        return Optional.of(find(file).orElseThrow(PastedProject::noFiles))
+                .filter(text -> Json.utf8(text).length <= maxBytes);
+    }
+
+    @Override
+    public String archive(Path path, ArchiveUse use) {
+        throw noFiles();
+    }
+
+    @Override
+    public String archive(String text) {
+        throw noFiles();
+    }
+
+    @Override
+    public boolean hasVolume(String project, String key) {
+        return false;
+    }
+
+    private static ComposeException noFiles() {
+        return new ComposeException("A pasted project has no further files. Deploy it with 'covey project deploy'.");
+    }
+
+    /** Omits the texts, which may hold secret values. */
+    @Override
+    public String toString() {
+        return "PastedProject[redacted]";
+    }
+}
