@@ -16,6 +16,7 @@
     <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-wire</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId></dependency>
+    <dependency><groupId>dev.covey</groupId><artifactId>covey-compose</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-java-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-unixdomain-server</artifactId></dependency>

@@ -16,6 +16,7 @@ import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.ResourceViews;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.RequestAuthenticator;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiRequest;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -129,6 +131,22 @@ public final class ApiBuilder {
                         old.reach(),
                         doc.apply(old.doc()),
                         call -> first.apply(call).orElseGet(() -> old.handler().handle(call))));
+    }
+
+    /**
+     * Opens an endpoint that was added before to the tokens that are limited to a project.
+     *
+     * @param belongs returns whether a call concerns nothing but the project with this name
+     */
+    public void admitProjectTokens(RequestMethod method, String path, BiPredicate<ApiCall, String> belongs) {
+        extend(method, path, EndpointDoc::forProjectTokens, call -> {
+            CommandActor actor = call.caller().actor();
+            if (!actor.scope().project().isEmpty()
+                    && !belongs.test(call, actor.scope().project())) {
+                actor.requireNoProjectLimit();
+            }
+            return Optional.empty();
+        });
     }
 
     /** Adds pages on the HTTPS port that everybody may fetch, even where the console is hidden. */

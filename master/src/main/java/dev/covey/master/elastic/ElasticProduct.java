@@ -42,6 +42,11 @@ import dev.covey.master.elastic.openstack.StackController;
 import dev.covey.master.elastic.openstack.StackEffect;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.elastic.openstack.StackReconciler;
+import dev.covey.master.elastic.projects.ProjectBackupJob;
+import dev.covey.master.elastic.projects.ProjectDeleteJob;
+import dev.covey.master.elastic.projects.ProjectDeployJob;
+import dev.covey.master.elastic.projects.ProjectEndpoints;
+import dev.covey.master.elastic.projects.ProjectRestoreJob;
 import dev.covey.master.elastic.settings.ApplicationKind;
 import dev.covey.master.elastic.workers.ElasticWorkerController;
 import dev.covey.master.elastic.workers.ElasticWorkerJoinJob;
@@ -86,6 +91,9 @@ public record ElasticProduct() implements Product {
         api.add(new ElasticMetricsEndpoint(executor, api.dependencies().archive()).endpoint());
         api.add(new DomainEndpoints(api.reader(), api.kinds(), seals, api.ids()).endpoints());
         api.add(new CloudEndpoints(executor, api.kinds(), seals, clouds, api.ids()).endpoints());
+        new ProjectEndpoints(
+                        executor, api.broker(), api.dependencies().machine().images(), seals, api.ids())
+                .addTo(api);
         api.add(LoadBalancerKind.declare());
         api.add(new AccessLogEndpoint(api.reader(), api.broker()).endpoint());
     }
@@ -127,7 +135,12 @@ public record ElasticProduct() implements Product {
         var rollout = new RolloutJob(jobs.broker(), jobs.clock(), jobs.time(), TaskRunner::pause);
         var pull = new ImagePullJob(
                 new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images()), jobs.seals()::open, jobs.clock());
+        var projects = new ProjectDeployJob(pull, rollout, jobs.steps(), jobs.images(), jobs.seals());
         return List.of(
+                projects,
+                new ProjectDeleteJob(jobs.steps(), TaskRunner::pause, jobs.seals()),
+                new ProjectBackupJob(jobs),
+                new ProjectRestoreJob(jobs, projects),
                 rollout,
                 new DeployJob(pull, rollout, jobs.steps(), jobs.seals()),
                 new AcmeOrderJob(DomainSpec.OPERATION, DomainOrderTarget::of, jobs.steps(), jobs.seals(), jobs.clock()),

@@ -3,6 +3,7 @@ package dev.covey.master.elastic;
 import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.watch.WatchedChange;
 import dev.covey.master.elastic.control.ClusterVersion;
+import dev.covey.master.elastic.control.ProjectVersion;
 import dev.covey.master.elastic.domains.DomainOrderHistory;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.JobRun;
@@ -11,11 +12,14 @@ import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.DomainSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.runtime.resource.Resources;
@@ -46,6 +50,9 @@ record ElasticWatchRule() implements WatchRule {
                         .flatMap(id -> change.resources().get(CoreKinds.CLUSTER, id))
                         .ifPresent(cluster -> keys.add(cluster.key()));
             }
+            if (wanted.contains(ElasticKinds.PROJECT)) {
+                projectOf(change).ifPresent(project -> keys.add(project.key()));
+            }
             if (wanted.contains(GuestKinds.SECRET)) {
                 change.specs(CoreKinds.CLUSTER)
                         .flatMap(cluster -> ElasticSpec.of(cluster).stream())
@@ -54,6 +61,19 @@ record ElasticWatchRule() implements WatchRule {
             }
             return keys.stream();
         };
+    }
+
+    /** Returns the project that shows a row: that of an operation, a version, a service or a volume. */
+    private static Optional<Resource<ProjectSpec, NoStatus>> projectOf(WatchedChange change) {
+        Resources resources = change.resources();
+        return change.operationParameter(ProjectSpec.PARAMETER)
+                .flatMap(name -> resources.named(ElasticKinds.PROJECT, name))
+                .or(() -> change.idBelow(ProjectVersion.PREFIX)
+                        .flatMap(id -> resources.get(ElasticKinds.PROJECT, id.split("/", 2)[0])))
+                .or(() -> clusterOf(change)
+                        .or(() -> change.idOf(CoreKinds.CLUSTER))
+                        .or(() -> change.idOf(GuestKinds.VOLUME))
+                        .flatMap(id -> ProjectSpec.owning(resources, id)));
     }
 
     /**

@@ -24,12 +24,15 @@ public final class ElasticKinds {
                     "domain", "domains", DomainSpec.class, NoStatus.class, Kind.Trait.CLAIMS)
             .partOf(GuestKinds.INSTANCE, CoreKinds.CLUSTER);
 
+    public static final TypedKind<ProjectSpec, NoStatus> PROJECT =
+            new TypedKind<>("project", "projects", ProjectSpec.class, NoStatus.class);
+
     /** Selects the clusters that are elastic. */
     public static final Type<ElasticClusterSpec, ClusterStatus> ELASTIC_CLUSTER =
             CoreKinds.CLUSTER.variant(ElasticClusterSpec.class);
 
     /** All kinds of this class. */
-    public static final List<Kind> ALL = List.of(CLOUD, LOAD_BALANCER, DOMAIN);
+    public static final List<Kind> ALL = List.of(CLOUD, LOAD_BALANCER, DOMAIN, PROJECT);
 
     private ElasticKinds() {}
 }

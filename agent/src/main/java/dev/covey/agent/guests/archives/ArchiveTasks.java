@@ -182,7 +182,10 @@ public record ArchiveTasks(
     private InputStream source(ArchiveRequest what, ArchiveWorkspace work, NodeReplyStream reply)
             throws IOException, InstanceException {
         return switch (what.getSourceCase()) {
-            case INSTANCE -> read(what.getInstance(), work.directory());
+            case INSTANCE ->
+                what.getInstance().getId().isEmpty()
+                        ? readVolumes(what.getInstance(), work.directory())
+                        : read(what.getInstance(), work.directory());
             case BACKUP ->
                 repository(what.getBackup().getRepository(), work)
                         .read(what.getBackup().getId());
@@ -227,6 +230,30 @@ public record ArchiveTasks(
             snapshot.close();
             throw e;
         }
+    }
+
+    /** Reads volumes from one moment, whichever instances have them. */
+    private InputStream readVolumes(ArchiveRequest.InstanceSource source, Path scratch) throws IOException {
+        List<VolumeItem> disks = source.getVolumesList().stream()
+                .flatMap(id -> desired.get(VolumeReconciler.PREFIX + id).map(Item::getVolume).stream())
+                .toList();
+        if (!disks.stream().map(VolumeItem::getSize).toList().equals(source.getSizesList())) {
+            throw new IOException("A volume has moved, or its size has changed. Try again.");
+        }
+        Map<String, Path> entries = new LinkedHashMap<>();
+        entries.put(
+                ArchiveFormat.MANIFEST,
+                Files.writeString(scratch.resolve(ArchiveFormat.MANIFEST), source.getManifest()));
+        VolumeStore.TemporarySnapshot snapshot = volumes.temporarySnapshot(disks, SnapshotMoment.ALONE);
+        try {
+            for (int index = 0; index < disks.size(); index++) {
+                entries.put(ArchiveFormat.disk(index), snapshot.path(disks.get(index)));
+            }
+        } catch (IOException e) {
+            snapshot.close();
+            throw e;
+        }
+        return new CheckedInput(new ArchiveSource(entries, source.getSparse()), _ -> {}, snapshot::close);
     }
 
     /** Takes a snapshot of the volumes, and writes a container's own files to {@code root}. */

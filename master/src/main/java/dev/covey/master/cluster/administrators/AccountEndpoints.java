@@ -162,8 +162,10 @@ public record AccountEndpoints(
 
     private ApiResponse createToken(ApiCall call) {
         var body = call.body(CreateTokenRequest.class);
-        TokenScope scope =
-                new TokenScope(body.kinds().orElse(List.of()), body.verbs().orElse(List.of()));
+        TokenScope scope = new TokenScope(
+                body.kinds().orElse(List.of()),
+                body.verbs().orElse(List.of()),
+                body.project().orElse(""));
         List<String> known = Stream.concat(
                         kinds.declared().stream().map(kind -> kind.kind().plural()), Stream.of(TokenScope.METRICS))
                 .filter(kind -> !TokenScope.isAccounts(kind))
@@ -214,6 +216,7 @@ public record AccountEndpoints(
      * @param role Default: viewer.
      * @param kinds Kinds of resources in the plural, such as users, to which it is limited. Default: all.
      * @param verbs What it may do. Actions such as a reset count as update. Default: all.
+     * @param project The only project that it can see, deploy, roll back and back up. It need not exist yet.
      * @param owner The administrator whose role limits it and with whom it ends. Default: the caller; root has none.
      * @param expiresAt Default: never.
      */
@@ -222,6 +225,7 @@ public record AccountEndpoints(
             Optional<AccessRole> role,
             Optional<List<String>> kinds,
             Optional<List<TokenScope.Verb>> verbs,
+            Optional<String> project,
             Optional<String> owner,
             Optional<Instant> expiresAt) {}
 

@@ -18,6 +18,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.ClusterSpec;
@@ -26,8 +27,10 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.guests.InstanceSpec;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -69,7 +72,7 @@ public record ChangeElasticCluster(
     }
 
     /** Plans the update. If it makes a new version, that is marked as a repetition of the given one. */
-    CommandPlan plan(CommandContext context, Optional<Integer> rollbackTo) {
+    public CommandPlan plan(CommandContext context, Optional<Integer> rollbackTo) {
         Resource<ClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         ElasticSpec was = ElasticSpec.of(old.spec()).orElseThrow();
@@ -85,6 +88,7 @@ public record ChangeElasticCluster(
                         seals);
         FieldChecks.require(
                 cloud(asked).equals(cloud(was)), "cloud", "cannot be changed. Create another cluster instead.");
+        requireProjectsVersion(old.name(), was, asked, context.resources());
         ElasticState state =
                 ElasticState.of(context.resources().view(), cluster).orElseGet(() -> ElasticState.first(0));
         // A roll-back lowers the version, and the numbers up to the refused one are used up.
@@ -127,6 +131,29 @@ public record ChangeElasticCluster(
                 builder,
                 renewed ? new Key(CoreKinds.OPERATION, operation) : old.key(),
                 "name %s, version %d".formatted(next.name(), spec.version()));
+    }
+
+    /**
+     * A project runs only what its file describes. The new value of a secret that it does not own is no part of that.
+     */
+    private void requireProjectsVersion(String clusterName, ElasticSpec was, ElasticSpec asked, Resources resources) {
+        boolean same = SecretBindings.current(resources, asked.member())
+                        .equals(SecretBindings.current(resources, was.member()))
+                && asked.listener().instancePort() == was.listener().instancePort()
+                && asked.access().equals(was.access());
+        if (!same && !operation.equals(CreateElasticCluster.BY_PROJECT)) {
+            ProjectSpec.owning(resources, cluster).ifPresent(project -> {
+                throw ownedBy(clusterName, project.name());
+            });
+        }
+    }
+
+    /** Returns the refusal of a change that only a project's deploy may make. */
+    static ProblemException ownedBy(String resource, String project) {
+        return CommandPreconditions.conflict(
+                "owned_by_project",
+                "'%s' belongs to project '%2$s', which runs only what its file describes. Change the file and deploy it, or run 'covey project rollback %2$s'."
+                        .formatted(resource, project));
     }
 
     /** A version runs its release command once and fails once, so another attempt needs another version. */

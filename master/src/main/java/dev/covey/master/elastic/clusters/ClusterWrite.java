@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param json the request's body, which may hold secret values
  */
 @StoredAt("sealed/deploy")
-record ClusterWrite(String cluster, String operation, boolean creates, OptionalLong revision, ObjectNode json) {
+public record ClusterWrite(String cluster, String operation, boolean creates, OptionalLong revision, ObjectNode json) {
     /** Request fields that are handled separately from the cluster's settings. */
     private static final List<String> SEPARATE_FIELDS = List.of("name", "labels", "provider", "login");
 

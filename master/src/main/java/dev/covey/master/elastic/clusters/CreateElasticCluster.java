@@ -34,6 +34,9 @@ public record CreateElasticCluster(
     /** The type of the operation. */
     public static final String TYPE = "cluster-rollout";
 
+    /** Stands for the operation's id in the writes of a project's deploy, which follows the rollouts itself. */
+    public static final String BY_PROJECT = "project";
+
     /**
      * What the operation waits for.
      *
@@ -82,6 +85,9 @@ public record CreateElasticCluster(
      * Returns a transaction that starts the operation for a roll-out. A {@link DeployJob}'s operation goes on instead.
      */
     static TransactionBuilder track(String operation, String name, Parameters rollout, CommandContext context) {
+        if (operation.equals(BY_PROJECT)) {
+            return context.newTransaction();
+        }
         var start = new StartOperation(operation, TYPE, name, rollout);
         return context.resources()
                 .get(CoreKinds.OPERATION, operation)

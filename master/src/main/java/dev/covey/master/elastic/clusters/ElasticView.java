@@ -26,15 +26,19 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.JobPolicy;
 import dev.covey.model.elastic.LifecyclePolicy;
+import dev.covey.model.elastic.NetworkAccess;
+import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.HealthCommand;
+import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.PublishedPort;
+import dev.covey.model.guests.storage.FileMount;
 import dev.covey.model.guests.storage.PulledImage;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +57,7 @@ import java.util.function.Predicate;
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
  * @param hostPorts The ports that its one instance publishes on its worker.
  * @param stateful Whether its one instance keeps its data, and is updated in place.
+ * @param project The name of the project that owns it; empty for none.
  * @param runs The latest runs of commands, newest first.
  * @param nextRunAt When a job's schedule is next due.
  * @param rollout The settings of a roll-out that has none of its own.
@@ -89,6 +94,11 @@ public record ElasticView(
         List<PublishedPort> hostPorts,
         boolean stateful,
         String together,
+        boolean protect,
+        InstanceOptions.RestartPolicy restartPolicy,
+        List<FileMount> files,
+        @FlattenedFields NetworkAccess access,
+        String project,
         List<String> aliases,
         List<JobRun> runs,
         Optional<Instant> nextRunAt,
@@ -204,6 +214,11 @@ public record ElasticView(
                 spec.hostPorts(),
                 spec.shape().keepsData(),
                 settings.template().together(),
+                settings.template().protect(),
+                settings.template().restartPolicy(),
+                settings.template().files(),
+                spec.access(),
+                ProjectSpec.owning(context.resources(), id).map(Resource::name).orElse(""),
                 spec.aliases(),
                 JobRun.list(context.resources().view(), id),
                 state.nextRun().map(ElasticState.NextRun::at),

@@ -8,6 +8,8 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.model.Key;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ProjectSpec;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -20,6 +22,10 @@ public record SecretRollouts() implements SecretConsumer {
     @Override
     public void update(ResourceChange change, Resources after, StoreSealer seals) {
         String secret = change.key().id();
+        ProjectSpec.owning(after, secret).ifPresent(project -> {
+            throw ChangeElasticCluster.ownedBy(
+                    after.require(GuestKinds.SECRET, secret).name(), project.name());
+        });
         TransactionBuilder builder = change.builder().expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER));
         for (var cluster : change.resources().list(CoreKinds.CLUSTER)) {
             ObjectNode targets = Json.object();

@@ -30,9 +30,9 @@ import java.util.Optional;
  *
  * @param dryRun whether to plan the write itself, as if the registry still had the image of the last pull
  */
-record StartDeploy(ClusterWrite write, boolean dryRun, StoreSealer seals) implements Command {
+public record StartDeploy(ClusterWrite write, boolean dryRun, StoreSealer seals) implements Command {
     /** Returns whether an image must be pulled. The name of an image that a user has created takes precedence. */
-    static boolean isNeededFor(String image, Resources resources) {
+    public static boolean isNeededFor(String image, Resources resources) {
         return ImageReference.isMeantBy(image)
                 && resources
                         .named(GuestKinds.IMAGE, image)
@@ -66,7 +66,7 @@ record StartDeploy(ClusterWrite write, boolean dryRun, StoreSealer seals) implem
         String login = write.json().has("login")
                 ? write.identity().login().orElse("")
                 : cluster.flatMap(found -> ElasticSpec.of(found.spec()))
-                        .flatMap(spec -> lastLogin(spec, resources))
+                        .flatMap(spec -> lastLogin(spec, write.image(), resources))
                         .orElse("");
         ImagePull pull = ImagePull.ofReference(write.image(), login, context);
         CommandPlan trial = trial(pull, context);
@@ -88,14 +88,14 @@ record StartDeploy(ClusterWrite write, boolean dryRun, StoreSealer seals) implem
                 .plan(context);
     }
 
-    /** A login is kept for later pulls, but never sent to another registry. */
-    private Optional<String> lastLogin(ElasticSpec spec, Resources resources) {
+    /** Returns the id of the login for a service's next pull. A login is kept, but never sent to another registry. */
+    public static Optional<String> lastLogin(ElasticSpec spec, String reference, Resources resources) {
         return resources
                 .get(GuestKinds.IMAGE, spec.member().image())
                 .flatMap(image -> image.spec().pulled())
                 .filter(last -> new ImageReference(last.reference())
                         .registry()
-                        .equals(new ImageReference(write.image()).registry()))
+                        .equals(new ImageReference(reference).registry()))
                 .map(PulledImage::login)
                 .filter(id -> resources.get(GuestKinds.SECRET, id).isPresent());
     }

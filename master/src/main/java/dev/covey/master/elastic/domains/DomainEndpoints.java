@@ -7,6 +7,7 @@ import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
@@ -56,26 +57,56 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
                         "create",
                         "Adds a domain, with your own certificate or one from an ACME service.",
                         AddDomainRequest.class,
-                        write -> add(cluster, write.body(AddDomainRequest.class)))
+                        write -> add(cluster, write.body(AddDomainRequest.class), ids.id(), seals))
                 .update(
                         "Replaces a domain's certificate, or changes its redirect.",
                         UpdateDomainRequest.class,
-                        body -> (domain, change) -> update(domain, body, change))
+                        body -> (domain, change) -> update(domain, body, change, seals))
                 .delete("Removes a domain.", (domain, change) -> {
                     new SiteDirectory(change.resources()).checkRemoval(List.of(domain));
                     return change.delete(domain);
                 });
     }
 
-    private Command add(Optional<String> inPath, AddDomainRequest body) {
+    /** Returns the command that adds a domain with this id to a service. */
+    public static Command adding(String service, AddDomainRequest request, String id, StoreSealer seals) {
+        return add(Optional.of(service), request, id, seals);
+    }
+
+    /** Returns the command that gives a domain the redirect and the certificate of a request, or their defaults. */
+    public static Command replacing(String id, AddDomainRequest request, StoreSealer seals) {
+        return new KindCommand(ElasticKinds.DOMAIN, "update", context -> {
+            var domain = context.resources().require(ElasticKinds.DOMAIN, id);
+            FieldChecks.require(
+                    request.passthrough().orElse(false) == domain.spec().passthrough(),
+                    "passthrough",
+                    "cannot be changed. Delete the domain first.");
+            // Sealing a key again would look like a change.
+            boolean renews = request.certificate()
+                    .map(pem -> PemCodec.text(
+                            CertificateFiles.read(pem, request.key().orElse("")).chain()))
+                    .filter(chain -> !domain.spec()
+                            .certificate()
+                            .map(StoredCertificate::chain)
+                            .equals(Optional.of(chain)))
+                    .isPresent();
+            var body = new UpdateDomainRequest(
+                    Optional.of(request.allowHttp().orElse(false)),
+                    Optional.of(request.redirectTo().orElse("")),
+                    request.certificate().filter(_ -> renews),
+                    request.key().filter(_ -> renews));
+            return update(domain, body, new ResourceChange(domain.key(), context, context.newTransaction()), seals);
+        });
+    }
+
+    private static Command add(Optional<String> inPath, AddDomainRequest body, String id, StoreSealer seals) {
         SiteAddress address = SiteAddress.parse(body.name());
         List<String> owners = Stream.of(inPath, body.cluster(), body.instance())
                 .flatMap(Optional::stream)
                 .filter(owner -> !owner.isEmpty())
                 .toList();
         FieldChecks.require(owners.size() == 1, "cluster", "or instance must be given, and only once.");
-        String id = ids.id();
-        Optional<StoredCertificate> supplied = supplied(body.certificate(), body.key(), address, id);
+        Optional<StoredCertificate> supplied = supplied(body.certificate(), body.key(), address, id, seals);
         boolean passthrough = body.passthrough().orElse(false);
         boolean ordered = body.agree().orElse(false) || body.directory().isPresent();
         FieldChecks.require(!ordered || supplied.isEmpty(), "certificate", "cannot be combined with ACME settings.");
@@ -88,14 +119,15 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
     }
 
     /** A host presents one certificate, so a new certificate goes to the domains of all its paths. */
-    private CommandPlan update(Resource<DomainSpec, NoStatus> domain, UpdateDomainRequest body, ResourceChange change) {
+    private static CommandPlan update(
+            Resource<DomainSpec, NoStatus> domain, UpdateDomainRequest body, ResourceChange change, StoreSealer seals) {
         SiteAddress address = SiteAddress.parse(domain.name());
         FieldChecks.require(
                 body.certificate().isEmpty() || !domain.spec().passthrough(),
                 "certificate",
                 "cannot be set with pass-through, which leaves it to the application.");
         for (var each : new SiteDirectory(change.resources()).domainsAt(address.host())) {
-            DomainSpec next = supplied(body.certificate(), body.key(), address, each.id())
+            DomainSpec next = supplied(body.certificate(), body.key(), address, each.id(), seals)
                     .map(own -> each.spec().issuedBy(Optional.empty(), Optional.of(own)))
                     .orElse(each.spec());
             if (each.id().equals(domain.id())) {
@@ -111,8 +143,8 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
     }
 
     /** Validates a user-supplied certificate before any load balancer receives it. */
-    private Optional<StoredCertificate> supplied(
-            Optional<String> chain, Optional<String> key, SiteAddress address, String id) {
+    private static Optional<StoredCertificate> supplied(
+            Optional<String> chain, Optional<String> key, SiteAddress address, String id, StoreSealer seals) {
         FieldChecks.require(chain.isPresent() == key.isPresent(), "key", "and the certificate must be given together.");
         return chain.map(pem -> {
             var certificates = CertificateFiles.read(pem, key.orElseThrow()).chain();
@@ -142,7 +174,7 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
      * @param certificate Certificate chain in PEM format.
      * @param key Its unencrypted key, in PEM.
      */
-    record AddDomainRequest(
+    public record AddDomainRequest(
             String name,
             Optional<String> cluster,
             Optional<String> instance,

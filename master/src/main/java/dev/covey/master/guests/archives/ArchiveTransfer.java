@@ -141,7 +141,7 @@ public final class ArchiveTransfer implements AutoCloseable {
     }
 
     /** Returns the request to the sink's worker. */
-    JobRequest sink() {
+    public JobRequest sink() {
         return sink;
     }
 

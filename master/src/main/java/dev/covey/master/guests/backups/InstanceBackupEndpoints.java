@@ -150,6 +150,7 @@ public record InstanceBackupEndpoints(
     private ApiResponse list(ApiCall call) {
         Resources resources = executor.reader().local();
         List<InstanceBackupView> all = repository(call).backups(resources, broker, seals).stream()
+                .filter(RepositoryArchives::isOfInstance)
                 .map(InstanceBackupView::of)
                 .toList();
         return ApiResponse.json(new ResourceList<>(
@@ -159,7 +160,9 @@ public record InstanceBackupEndpoints(
     private StoredBackup backup(ApiCall call) {
         String wanted = call.variable("backup");
         return repository(call).backups(executor.reader().local(), broker, seals).stream()
-                .filter(each -> each.getId().equals(wanted) || each.getName().equalsIgnoreCase(wanted))
+                .filter(each -> each.getId().equals(wanted)
+                        || (RepositoryArchives.isOfInstance(each)
+                                && each.getName().equalsIgnoreCase(wanted)))
                 .findFirst()
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_backup", "There is no backup of or with the id '%s'.".formatted(wanted)));

@@ -176,18 +176,7 @@ public final class RepositoryJob implements OperationJob {
         }
         if (!saved.isEmpty()) {
             job.stage(RETAIN);
-            RepositorySchedule rules = repository.spec().schedule();
-            ask(
-                    job,
-                    repository,
-                    RepositoryRequest.newBuilder()
-                            .setRetain(RepositoryRequest.Retention.newBuilder()
-                                    .addAllInstances(saved)
-                                    .setLast(rules.keepLast())
-                                    .setHourly(rules.keepHourly())
-                                    .setDaily(rules.keepDaily())
-                                    .setWeekly(rules.keepWeekly())
-                                    .setMonthly(rules.keepMonthly())));
+            ask(job, repository, retention(repository.spec().schedule(), saved));
         }
         if (!failures.isEmpty()) {
             throw new ProblemException(new Problem.Failed(
@@ -199,6 +188,18 @@ public final class RepositoryJob implements OperationJob {
                                     failures.getFirst())));
         }
         return PluralForms.count(saved.size(), "instance");
+    }
+
+    /** Returns the request that deletes those backups of some instances which no rule keeps. */
+    static RepositoryRequest.Builder retention(RepositorySchedule rules, List<String> instances) {
+        return RepositoryRequest.newBuilder()
+                .setRetain(RepositoryRequest.Retention.newBuilder()
+                        .addAllInstances(instances)
+                        .setLast(rules.keepLast())
+                        .setHourly(rules.keepHourly())
+                        .setDaily(rules.keepDaily())
+                        .setWeekly(rules.keepWeekly())
+                        .setMonthly(rules.keepMonthly()));
     }
 
     /** Returns the instances to save, and adds a failure for each scheduled one that is missing. */

@@ -26,6 +26,7 @@ import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.Content;
@@ -210,7 +211,7 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
         String node = receiver.steps()
                 .once(
                         context,
-                        "worker",
+                        step("worker", asked),
                         () -> workers.stream()
                                 .filter(id -> mayPull(context.resources().require(CoreKinds.NODE, id), asked))
                                 .findFirst()
@@ -218,7 +219,7 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
                                         + "A worker gets a login or resolves a tag only after 'covey node update NAME --label %s'."
                                                 .formatted(TRUSTED))));
         var request = NodeRequest.newBuilder().setPull(request(context.resources(), asked));
-        try (JobRequest worker = receiver.broker().start(context, "image", node, request)) {
+        try (JobRequest worker = receiver.broker().start(context, step("image", asked), node, request)) {
             Content content = worker.next().getContent();
             context.stage(ImageReceiver.STAGE);
             ImageSpec offered = describe(context.resources(), asked, content);
@@ -248,7 +249,7 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
         receiver.steps()
                 .run(
                         context,
-                        "tag",
+                        step("tag", asked),
                         new TagImage(
                                 image.id(),
                                 asked,
@@ -307,7 +308,7 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
                 planning -> asked.version(planning.resources(), digest)
                         .map(found -> CommandPlan.of(planning.newTransaction(), found.key(), ""))
                         .orElseGet(() -> new CreateImage(asked.versionName(digest), image).plan(planning)));
-        receiver.steps().run(context, "image %.12s".formatted(digest), create);
+        receiver.steps().run(context, step("image %.12s".formatted(digest), asked), create);
         return asked.version(context.resources(), digest)
                 .orElseThrow(() -> failed("The image was deleted. Pull it again."));
     }
@@ -359,6 +360,11 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
             throw new ProblemException(new Problem.Failed("no_worker", scheduler.why(engineOn(asked.node()))));
         }
         return workers;
+    }
+
+    /** One operation may pull several images. */
+    private static String step(String name, ImagePull asked) {
+        return "%s %.12s".formatted(name, Sha256Digests.hex(asked.reference() + " " + asked.login()));
     }
 
     private static ResourceRequirements engineOn(String node) {

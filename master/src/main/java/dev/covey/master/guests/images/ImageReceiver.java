@@ -74,7 +74,7 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
         try {
             receive(worker, new ImageBlob(image.digest(), image.bytes()));
             String id = context.resources().find(GuestKinds.IMAGE, name).id();
-            steps.run(context, "complete", new CompleteImage(id));
+            steps.run(context, "complete %.12s".formatted(image.digest()), new CompleteImage(id));
             complete = true;
         } finally {
             if (!complete && !context.isSuspended()) {

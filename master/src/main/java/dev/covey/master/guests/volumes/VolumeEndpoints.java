@@ -50,7 +50,8 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                 : volume.spec().origin().image();
     }
 
-    private static ResourceKind<VolumeSpec, VolumeStatus> declare() {
+    /** Returns the declaration. */
+    public static ResourceKind<VolumeSpec, VolumeStatus> declare() {
         return ResourceKind.of(GuestKinds.VOLUME, VolumeView.class, VolumeView::of)
                 .writtenBy(AccessLevel.OPERATOR)
                 .refersTo(GuestKinds.POOL, VolumeSpec::pool)

@@ -79,6 +79,9 @@ public record ApiEndpoint(
     void checkScope(ApiRequest request, CommandActor actor) {
         boolean exempt = access == AccessLevel.OWN || doc.has(EndpointDoc.Trait.ANY_SCOPE);
         if (!exempt && !actor.scope().equals(TokenScope.ALL)) {
+            if (!doc.has(EndpointDoc.Trait.FOR_PROJECT_TOKENS)) {
+                actor.requireNoProjectLimit();
+            }
             actor.require(verb(request), doc.tag());
         }
     }

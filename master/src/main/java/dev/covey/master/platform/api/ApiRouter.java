@@ -138,6 +138,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
             ApiRequest request, List<String> segments, Resource<ClusterSpec, ClusterStatus> cluster) {
         ApiCall call = call(request, Map.of(), AccessLevel.VIEWER, false);
         ApiCaller caller = call.caller();
+        caller.actor().requireNoProjectLimit();
         if (!caller.actor().scope().equals(TokenScope.ALL)
                 || !(caller.isAdmin() || request.method().safe())) {
             ApiEndpoint endpoint = routes.lookup(request.method(), segments)

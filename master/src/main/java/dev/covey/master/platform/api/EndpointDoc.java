@@ -39,6 +39,8 @@ public record EndpointDoc(
         MAY_START_OPERATION,
         /** Clients need it beside other requests, so every token's scope covers it. */
         ANY_SCOPE,
+        /** Its handler confines a token that is limited to a project. All other endpoints refuse such a token. */
+        FOR_PROJECT_TOKENS,
         /** Resellers may call it, because it shows and changes only what the caller sees. */
         FOR_RESELLERS,
         /** Only nodes call it, so it is not in the public document, and it ignores unknown fields and parameters. */
@@ -111,6 +113,11 @@ public record EndpointDoc(
     /** Returns a copy with {@link Trait#FOR_RESELLERS}. */
     public EndpointDoc forResellers() {
         return with(Trait.FOR_RESELLERS);
+    }
+
+    /** Returns a copy with {@link Trait#FOR_PROJECT_TOKENS}. */
+    public EndpointDoc forProjectTokens() {
+        return with(Trait.FOR_PROJECT_TOKENS);
     }
 
     /** Returns whether it has a trait. */

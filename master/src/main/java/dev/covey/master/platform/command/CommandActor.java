@@ -82,6 +82,14 @@ public record CommandActor(String name, AccessRole permission, String owner, Tok
         }
     }
 
+    /** Throws a forbidden problem if its token is limited to a project. */
+    public void requireNoProjectLimit() {
+        if (!scope.project().isEmpty()) {
+            throw new ProblemException(new Problem.Forbidden(
+                    "token_scope", "This token is limited to project '%s'.".formatted(scope.project())));
+        }
+    }
+
     /** Throws a forbidden problem unless its role includes this one. */
     public void require(AccessRole role) {
         if (!permission.includes(role)) {

@@ -1,6 +1,7 @@
 package dev.covey.model.cluster.access;
 
 import dev.covey.model.FieldChecks;
+import dev.covey.model.SinceLevel;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -11,8 +12,10 @@ import java.util.stream.Stream;
  *
  * @param kinds Kinds of resources in the plural, such as users; none for all.
  * @param verbs What it may do with them; none for all. Actions such as a reset count as update.
+ * @param project The name of the only project that it can see and change; empty for no such limit.
  */
-public record TokenScope(List<String> kinds, List<Verb> verbs) {
+public record TokenScope(
+        List<String> kinds, List<Verb> verbs, @SinceLevel(2) String project) {
 
     /** Narrows nothing. */
     public static final TokenScope ALL = new TokenScope(List.of(), List.of());
@@ -31,19 +34,28 @@ public record TokenScope(List<String> kinds, List<Verb> verbs) {
     /** The kind that covers only the metrics for Prometheus. */
     public static final String METRICS = "metrics";
 
+    /** Creates a scope that is not limited to a project. */
+    public TokenScope(List<String> kinds, List<Verb> verbs) {
+        this(kinds, verbs, "");
+    }
+
     public TokenScope {
+        FieldChecks.that(project.matches("([a-z0-9][a-z0-9_-]{0,39})?"), "project", "the name of a project", project);
         kinds = kinds.stream().distinct().sorted().toList();
         verbs = verbs.stream().distinct().sorted().toList();
     }
 
     /**
-     * Returns whether it covers a request. Only a full scope covers accounts, with which a token could widen its own.
+     * Returns whether it covers a request. Only a full scope covers accounts, with which a token could widen its own. A
+     * token for clusters covers projects, because it could apply Compose files before those existed.
      */
     public boolean covers(String kind, Verb verb) {
         return equals(ALL)
                 || (!isAccounts(kind)
                         && !kind.equals(ALL_KINDS)
-                        && (kinds.isEmpty() || kinds.contains(kind))
+                        && (kinds.isEmpty()
+                                || kinds.contains(kind)
+                                || (kind.equals("projects") && kinds.contains("clusters")))
                         && (verbs.isEmpty() || verbs.contains(verb)));
     }
 
@@ -53,7 +65,7 @@ public record TokenScope(List<String> kinds, List<Verb> verbs) {
                 + verbs.stream()
                         .map(Verb::name)
                         .collect(Collectors.joining(","))
-                        .toLowerCase(Locale.ROOT);
+                        .toLowerCase(Locale.ROOT) + (project.isEmpty() ? "" : "/" + project);
     }
 
     /** Reads what {@link #header} returns, or refuses it with a problem. */
@@ -61,11 +73,15 @@ public record TokenScope(List<String> kinds, List<Verb> verbs) {
         String verb = "(read|create|update|delete)";
         FieldChecks.text("scope", text, 1, 1000);
         FieldChecks.that(
-                text.matches("[a-z,-]*/(%1$s(,%1$s)*)?".formatted(verb)), "scope", "like users/read,update", text);
-        String[] parts = text.split("/", 2);
+                text.matches("[a-z,-]*/(%1$s(,%1$s)*)?(/[^/]+)?".formatted(verb)),
+                "scope",
+                "like users/read,update",
+                text);
+        String[] parts = text.split("/", 3);
         return new TokenScope(
                 words(parts[0]).toList(),
-                words(parts[1].toUpperCase(Locale.ROOT)).map(Verb::valueOf).toList());
+                words(parts[1].toUpperCase(Locale.ROOT)).map(Verb::valueOf).toList(),
+                parts.length > 2 ? parts[2] : "");
     }
 
     private static Stream<String> words(String list) {

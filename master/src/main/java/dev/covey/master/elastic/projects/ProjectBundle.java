@@ -1,0 +1,135 @@
+package dev.covey.master.elastic.projects;
+
+import dev.covey.master.guests.backups.RepositoryArchives;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.StoredAt;
+import dev.covey.model.cluster.AcmeSettings;
+import dev.covey.model.elastic.ProjectDefinition;
+import dev.covey.model.guests.storage.ImageBlob;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.wire.v1.StoredBackup;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Everything of a project's backup except the data, which is in its parts. In the repository it is a number of four
+ * bytes, that many bytes of this record's JSON, and then the files of the images, each once and in their order. It is
+ * saved last, so a backup without it is incomplete. The repository encrypts it.
+ *
+ * @param format rises when older versions can no longer read it
+ * @param images those of its services, and the archives of its files
+ * @param serviceImages the digest of each service's image, by the service's name
+ * @param secrets those that it uses and does not own
+ */
+@StoredAt("file/project-bundle")
+record ProjectBundle(
+        int format,
+        ProjectDefinition definition,
+        List<SavedImage> images,
+        Map<String, String> serviceImages,
+        List<SavedSecret> secrets,
+        List<SavedDomain> domains,
+        List<SavedPart> parts) {
+
+    static final int FORMAT = 1;
+
+    private static final String OWNER = RepositoryArchives.OWNER_PREFIX + "project:";
+    private static final int MAX_JSON_BYTES = 16 << 20;
+
+    /** An image with the name that it had. */
+    record SavedImage(String name, ImageSpec spec) {}
+
+    /** A secret with its value. */
+    record SavedSecret(String name, String user, String value) {
+        @Override
+        public String toString() {
+            return "SavedSecret[" + name + "]";
+        }
+    }
+
+    /**
+     * A domain.
+     *
+     * @param request the fields that add it again, with its certificate and its key if it has them
+     * @param acme the issuer that renews the certificate, if any
+     */
+    record SavedDomain(String service, String name, ObjectNode request, Optional<AcmeSettings> acme) {
+        @Override
+        public String toString() {
+            return "SavedDomain[" + name + "]";
+        }
+    }
+
+    /**
+     * One archive with volumes from one moment.
+     *
+     * @param node id of the worker that had them
+     * @param service the service whose own files it has too, because its image has a VOLUME; empty for none
+     */
+    record SavedPart(String backup, String node, String service, List<SavedVolume> volumes) {}
+
+    /** A volume, by its key within the project. */
+    record SavedVolume(String key, long bytes) {}
+
+    ProjectBundle {
+        FieldChecks.that(format == FORMAT, "the backup's format", "1", format);
+    }
+
+    /** Returns what a repository knows the bundles of the project with this id by. */
+    static String owner(String project) {
+        return OWNER + project;
+    }
+
+    /** Returns the same for their parts. */
+    static String partOwner(String project) {
+        return RepositoryArchives.OWNER_PREFIX + "part:" + project;
+    }
+
+    static boolean isBundle(StoredBackup backup) {
+        return backup.getInstance().startsWith(OWNER);
+    }
+
+    /** Returns the files of its images, each once. */
+    List<ImageBlob> blobs() {
+        return images.stream()
+                .flatMap(image -> image.spec().blobs().stream())
+                .distinct()
+                .toList();
+    }
+
+    void writeTo(OutputStream out, BlobStore files) throws IOException {
+        byte[] json = Json.bytes(this);
+        new DataOutputStream(out).writeInt(json.length);
+        out.write(json);
+        for (ImageBlob blob : blobs()) {
+            Files.copy(
+                    files.find(blob.digest())
+                            .orElseThrow(() -> new IOException("the active master lacks a file of an image")),
+                    out);
+        }
+    }
+
+    /** Reads the record, and leaves the stream at the first file. */
+    static ProjectBundle read(InputStream in) throws IOException {
+        int length = new DataInputStream(in).readInt();
+        if (length < 0 || length > MAX_JSON_BYTES) {
+            throw new IOException("it is not the backup of a project");
+        }
+        return Json.read(in.readNBytes(length), ProjectBundle.class);
+    }
+
+    @Override
+    public String toString() {
+        return "ProjectBundle[redacted]";
+    }
+}

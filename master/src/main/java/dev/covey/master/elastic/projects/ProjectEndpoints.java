@@ -1,0 +1,359 @@
+package dev.covey.master.elastic.projects;
+
+import dev.covey.compose.ComposeBuild;
+import dev.covey.compose.PastedProject;
+import dev.covey.master.cluster.ApiBuilder;
+import dev.covey.master.guests.backups.RepositoryArchives;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.BlobChunks;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.EndpointHandler;
+import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpRoute;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ResourceList;
+import dev.covey.master.platform.kinds.KindCommand;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.NoStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.TokenScope;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ProjectDefinition;
+import dev.covey.model.elastic.ProjectSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.ids.IdGenerator;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The REST endpoints of projects. Thread-safe. */
+public record ProjectEndpoints(
+        CommandExecutor executor, NodeRequestBroker broker, BlobStore blobs, StoreSealer seals, IdGenerator ids) {
+
+    private static final String TAG = ElasticKinds.PROJECT.plural();
+    private static final String ALL = ApiEndpoint.SELF + "/projects";
+    private static final String ONE = ALL + "/{project}";
+    private static final QueryParameter VOLUMES = QueryParameter.flag("volumes", "Also deletes the project's volumes.");
+    private static final QueryParameter REPOSITORY =
+            QueryParameter.text("repository", "The backup repository. Default: the only one.");
+
+    /**
+     * The request to deploy a project. It has either a definition or the text of a Compose file.
+     *
+     * @param definition The whole desired state, as the command line derives it from Compose files.
+     * @param compose A Compose file that needs no other files.
+     * @param variables The text of that file's .env.
+     * @param source Where the files are, such as a host and a directory. A deploy from another source than the last one
+     *     needs a confirmation.
+     */
+    record DeployProjectRequest(
+            Optional<ProjectDefinition> definition,
+            Optional<String> compose,
+            Optional<String> variables,
+            String source) {
+        @Override
+        public String toString() {
+            return "DeployProjectRequest[redacted]";
+        }
+    }
+
+    /**
+     * The request to roll back a project.
+     *
+     * @param version A kept version. Default: the one before the current version.
+     */
+    record RollBackProjectRequest(Optional<Integer> version) {}
+
+    /**
+     * The request to back up a project.
+     *
+     * @param repository Default: the only one.
+     */
+    record BackUpProjectRequest(Optional<String> repository) {}
+
+    /**
+     * The request to create a project from a backup.
+     *
+     * @param backup A backup's id, or a project's name for its newest backup. Default: the name in the path.
+     * @param repository Default: the only one.
+     */
+    record RestoreProjectRequest(Optional<String> backup, Optional<String> repository) {}
+
+    /** One backup of a project, which need not exist any longer. */
+    record ProjectBackupView(String id, String project, Instant savedAt, long volumeBytes) {}
+
+    /** Adds them to an API that has the endpoints of operations, instances and services. */
+    public void addTo(ApiBuilder api) {
+        api.add(api.kinds().perRequest(declare(), this::visibleTo));
+        ProjectUploads uploads = new ProjectUploads(executor, blobs);
+        List<ApiEndpoint> own = List.of(
+                write(
+                        RequestMethod.POST,
+                        ONE + ":deploy",
+                        starts(
+                                        "Deploys a project as one version, and creates it if it is new.",
+                                        DeployProjectRequest.class)
+                                .withoutPlan()
+                                .with(QueryParameter.DESTROY_DATA),
+                        call -> executor.accept(call, deploy(call, new ArrayList<>()))),
+                write(
+                        RequestMethod.POST,
+                        ONE + ":plan",
+                        EndpointDoc.takes(
+                                        TAG,
+                                        "Returns what a deploy would change, and changes nothing.",
+                                        DeployProjectRequest.class,
+                                        ProjectPlanView.class)
+                                .withoutPlan(),
+                        this::plan),
+                write(
+                        RequestMethod.POST,
+                        ONE + ":rollback",
+                        starts(
+                                        "Deploys an earlier version again, with its images, files and variables.",
+                                        RollBackProjectRequest.class)
+                                .withOwnPlan(),
+                        this::rollBack),
+                write(
+                        RequestMethod.DELETE,
+                        ONE,
+                        new EndpointDoc(
+                                        TAG,
+                                        "Deletes a project. Its volumes stay unless they are asked for.",
+                                        EndpointDoc.Payload.NONE,
+                                        202,
+                                        EndpointDoc.Payload.of(OperationView.class))
+                                .with(VOLUMES),
+                        this::delete),
+                write(
+                        RequestMethod.POST,
+                        ONE + "/uploads",
+                        EndpointDoc.takes(
+                                        TAG,
+                                        "Announces or completes the upload of an archive or a built image.",
+                                        ProjectUploads.ProjectUploadRequest.class,
+                                        ProjectUploads.ProjectUploadView.class)
+                                .withoutPlan(),
+                        uploads::announce),
+                write(
+                        RequestMethod.PUT,
+                        ONE + "/uploads/{upload}/{file}",
+                        new EndpointDoc(
+                                        TAG,
+                                        "Uploads up to 256 KiB of a file. An empty body returns the progress.",
+                                        EndpointDoc.Payload.of("application/octet-stream"),
+                                        200,
+                                        EndpointDoc.Payload.of(ProjectUploads.ProjectUploadProgressView.class))
+                                .with(BlobChunks.OFFSET)
+                                .withoutPlan(),
+                        uploads::receive),
+                write(
+                        RequestMethod.POST,
+                        ONE + "/backups",
+                        starts(
+                                "Backs up a project with its data, images, secrets and domains.",
+                                BackUpProjectRequest.class),
+                        this::backUp),
+                new ApiEndpoint(
+                        HttpRoute.of(RequestMethod.GET, ONE + "/backups"),
+                        AccessLevel.VIEWER,
+                        ForwardingPolicy.ACTIVE,
+                        EndpointDoc.lists(
+                                        TAG,
+                                        "Lists the backups of projects with this name, newest first.",
+                                        ProjectBackupView.class)
+                                .with(REPOSITORY),
+                        this::listBackups));
+        api.add(own);
+        api.add(write(
+                RequestMethod.POST,
+                ONE + ":restore",
+                starts("Creates a project from a backup.", RestoreProjectRequest.class),
+                this::restore));
+        own.forEach(endpoint -> api.admitProjectTokens(
+                endpoint.route().method(),
+                endpoint.route().template(),
+                (call, project) -> call.variable("project").equals(project)));
+        new ProjectTokens(executor.reader()).admit(api, ALL);
+    }
+
+    private static ResourceKind<ProjectSpec, NoStatus> declare() {
+        return ResourceKind.of(ElasticKinds.PROJECT, ProjectView.class, ProjectView::of)
+                .writtenBy(AccessLevel.OPERATOR);
+    }
+
+    private ResourceKind<ProjectSpec, NoStatus> visibleTo(ApiCall call) {
+        String only = call.caller().actor().scope().project();
+        return declare()
+                .only(spec -> only.isEmpty()
+                        || executor.reader()
+                                .local()
+                                .named(ElasticKinds.PROJECT, only)
+                                .filter(project -> project.spec().network().equals(spec.network()))
+                                .isPresent());
+    }
+
+    private static ApiEndpoint write(RequestMethod method, String path, EndpointDoc doc, EndpointHandler handler) {
+        return ApiEndpoint.writes(method, path, AccessLevel.OPERATOR, doc, handler);
+    }
+
+    private static EndpointDoc starts(String summary, Class<?> request) {
+        return new EndpointDoc(
+                TAG, summary, EndpointDoc.Payload.of(request), 202, EndpointDoc.Payload.of(OperationView.class));
+    }
+
+    /** Returns the command for a request, and adds the warnings about a Compose file to a list. */
+    private StartProjectDeploy deploy(ApiCall call, List<String> warnings) {
+        var body = call.body(DeployProjectRequest.class);
+        String name = call.variable("project");
+        FieldChecks.require(
+                body.definition().isPresent() != body.compose().isPresent(),
+                "definition",
+                "or compose is required, not both.");
+        FieldChecks.require(!body.source().isEmpty(), "source", "cannot be empty.");
+        ProjectDefinition definition = body.definition().orElseGet(() -> {
+            var pasted = new PastedProject(
+                            body.compose().orElseThrow(), body.variables().orElse(""))
+                    .translate(name);
+            FieldChecks.require(
+                    pasted.errors().isEmpty(), "compose", "has mistakes. " + String.join("\n", pasted.errors()));
+            FieldChecks.require(
+                    pasted.builds().values().stream().allMatch(ComposeBuild::pullsFirst),
+                    "compose",
+                    "needs a build, which only 'covey project deploy' can run.");
+            warnings.addAll(pasted.warnings());
+            return pasted.definition();
+        });
+        return new StartProjectDeploy(
+                ids.id(),
+                context -> StartProjectDeploy.deploying(name, body.source(), definition, context),
+                blobs,
+                seals);
+    }
+
+    private ApiResponse plan(ApiCall call) {
+        List<String> warnings = new ArrayList<>();
+        StartProjectDeploy command = deploy(call, warnings);
+        return ApiResponse.json(
+                executor.dryRun(call, call.caller().actor(), command::preview).noting(warnings));
+    }
+
+    private ApiResponse rollBack(ApiCall call) {
+        Optional<Integer> version = call.body(RollBackProjectRequest.class).version();
+        var command = new StartProjectDeploy(
+                ids.id(),
+                context -> StartProjectDeploy.repeating(call.variable("project"), version, context, seals),
+                blobs,
+                seals);
+        return call.isDryRun()
+                ? ApiResponse.json(executor.dryRun(call, call.caller().actor(), command::preview))
+                : executor.accept(call, command);
+    }
+
+    private ApiResponse start(ApiCall call, String verb, Function<CommandContext, CommandPlan> planner) {
+        return executor.accept(call, new KindCommand(CoreKinds.OPERATION, "start", "project." + verb, planner));
+    }
+
+    private ApiResponse delete(ApiCall call) {
+        boolean volumes = VOLUMES.isSet(call);
+        String operation = ids.id();
+        return start(call, "delete", context -> {
+            var project = context.resources().find(ElasticKinds.PROJECT, call.variable("project"));
+            if (volumes) {
+                context.actor().require(TokenScope.Verb.DELETE, GuestKinds.VOLUME.plural());
+            }
+            List<String> losses = ProjectDeleteJob.losses(context.resources(), project.spec(), volumes);
+            ProjectOperations.requireConfirmed(context, losses);
+            return ProjectOperations.start(
+                            context,
+                            operation,
+                            ProjectDeleteJob.TYPE,
+                            project.name(),
+                            new ProjectDeleteJob.Parameters(project.name(), project.id(), volumes))
+                    .withEffects(losses);
+        });
+    }
+
+    private RepositoryArchives repository(Optional<String> name) {
+        return RepositoryArchives.find(executor.reader().local(), name, broker, seals);
+    }
+
+    private ApiResponse backUp(ApiCall call) {
+        RepositoryArchives repository =
+                repository(call.body(BackUpProjectRequest.class).repository());
+        String operation = ids.id();
+        return start(call, "backup", context -> {
+            var project = context.resources().find(ElasticKinds.PROJECT, call.variable("project"));
+            context.actor().require(TokenScope.Verb.UPDATE, GuestKinds.REPOSITORY.plural());
+            repository.requireIdle(context.resources());
+            return ProjectOperations.start(
+                    context,
+                    operation,
+                    ProjectBackupJob.TYPE,
+                    project.name(),
+                    new ProjectBackupJob.Parameters(project.name(), repository.name()));
+        });
+    }
+
+    private Stream<ProjectBackupView> backups(RepositoryArchives repository) {
+        return repository.list(executor.reader().local()).stream()
+                .filter(ProjectBundle::isBundle)
+                .map(backup -> new ProjectBackupView(
+                        backup.getId(),
+                        backup.getName(),
+                        Instant.ofEpochMilli(backup.getSavedMillis()),
+                        backup.getDiskBytes()));
+    }
+
+    private ApiResponse listBackups(ApiCall call) {
+        List<ProjectBackupView> all = backups(repository(REPOSITORY.of(call)))
+                .filter(backup -> backup.project().equals(call.variable("project")))
+                .toList();
+        return ApiResponse.json(new ResourceList<>(
+                ListHandler.select(call, all), executor.reader().local().view().revision()));
+    }
+
+    private ApiResponse restore(ApiCall call) {
+        var body = call.body(RestoreProjectRequest.class);
+        String name = call.variable("project");
+        FieldChecks.that(
+                name.matches(ProjectDefinition.NAME), "project", "up to 40 small letters, digits, - and _", name);
+        RepositoryArchives repository = repository(body.repository());
+        String wanted = body.backup().orElse(name);
+        ProjectBackupView backup = backups(repository)
+                .filter(each -> each.id().equals(wanted) || each.project().equals(wanted))
+                .findFirst()
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_backup",
+                        "There is no backup of a project with the name or the id '%s'.".formatted(wanted)));
+        String operation = ids.id();
+        return start(call, "restore", context -> {
+            context.actor().require(TokenScope.Verb.UPDATE, GuestKinds.REPOSITORY.plural());
+            context.actor().require(TokenScope.Verb.CREATE, ElasticKinds.PROJECT.plural());
+            ProjectRestoreJob.requireFree(context.resources(), name);
+            return ProjectOperations.start(
+                    context,
+                    operation,
+                    ProjectRestoreJob.TYPE,
+                    name,
+                    new ProjectRestoreJob.Parameters(name, repository.name(), backup.id()));
+        });
+    }
+}

@@ -1,0 +1,326 @@
+package dev.covey.master.elastic.projects;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.instances.status.ObservedInstance;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.ResourceRequirements;
+import dev.covey.master.guests.scheduler.Scheduler;
+import dev.covey.master.guests.scheduler.WorkerInventory;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.KindCommand;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ProjectDefinition;
+import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
+import dev.covey.model.elastic.ProjectSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tries all steps of a deploy on a copy of the store, with every check that they will meet, and describes the result.
+ */
+final class ProjectPlan {
+
+    private final DeployOrder order;
+    private final Resources before;
+    private final ProjectSpec was;
+    private final ChangeSequence changes;
+    private final List<String> uploads = new ArrayList<>();
+    private final ProjectTarget target;
+
+    /**
+     * Throws the refusal of the first step that would fail.
+     *
+     * @param pulled the ids of the images that have been pulled. The last pull, or a placeholder, stands in for the
+     *     others
+     */
+    ProjectPlan(
+            DeployOrder order, Map<String, String> pulled, CommandContext context, BlobStore blobs, StoreSealer seals) {
+        this.order = order;
+        this.before = context.resources();
+        this.was = before.get(ElasticKinds.PROJECT, order.id())
+                .map(Resource::spec)
+                .orElseGet(() -> ProjectAdoption.find(before, order.name()));
+        this.changes = new ChangeSequence(context);
+        Map<String, String> images = images(pulled);
+        AtomicReference<ProjectTarget> begun = new AtomicReference<>();
+        step(part -> begun.set(order.begin(part, "", images, blobs, seals)));
+        this.target = Objects.requireNonNull(begun.get());
+        DeploySteps steps = new DeploySteps(target, seals);
+        for (String name :
+                new ServiceOrder(target, changes.resources()).waits(true).keySet()) {
+            ServiceDefinition service = target.definition().service(name).orElseThrow();
+            step(part -> steps.write(part, service));
+        }
+        step(steps::cleanUp);
+    }
+
+    /** Returns a command that makes changes to a project in one transaction. */
+    static Command command(String verb, String project, String detail, Consumer<ChangeSequence> work) {
+        return new KindCommand(ElasticKinds.PROJECT, verb, context -> {
+            ChangeSequence part = new ChangeSequence(context);
+            work.accept(part);
+            return part.plan(project, detail);
+        });
+    }
+
+    private void step(Consumer<ChangeSequence> work) {
+        changes.add(
+                changes.context().plan(command("deploy", order.id(), "", work)).builder());
+    }
+
+    private Map<String, String> images(Map<String, String> pulled) {
+        for (String digest : order.definition().uploads()) {
+            if (ProjectUploads.find(before, order.name(), digest)
+                    .filter(image -> image.spec().complete())
+                    .isEmpty()) {
+                uploads.add(digest);
+                ProjectUploads.find(before, order.name(), digest)
+                        .ifPresent(incomplete ->
+                                changes.add(changes.context().newTransaction().delete(incomplete)));
+                placeholder("%s/new@%.12s".formatted(order.name(), digest), digest);
+            }
+        }
+        Map<String, String> images = new TreeMap<>(order.images());
+        order.pulls()
+                .forEach((service, pull) -> images.put(
+                        service,
+                        changes.resources()
+                                .named(GuestKinds.IMAGE, pull.name())
+                                .map(Resource::id)
+                                .orElseGet(() -> placeholder(pull.name(), "0".repeat(64)))));
+        images.putAll(pulled);
+        order.definition().services().stream()
+                .filter(service -> !images.containsKey(service.name()))
+                .forEach(service -> images.put(
+                        service.name(),
+                        ProjectUploads.find(changes.resources(), order.name(), service.built())
+                                .orElseThrow()
+                                .id()));
+        return images;
+    }
+
+    private String placeholder(String name, String digest) {
+        ResourceMeta meta = changes.context().newMeta(name).labelled(Map.of(ProjectSpec.UPLOAD_LABEL, order.name()));
+        changes.add(
+                changes.context().newTransaction().create(meta, new ImageSpec(digest, 1, ImageSpec.Layout.ROOT, true)));
+        return meta.id();
+    }
+
+    /** Returns the digests of what the definition names and the project has not received. */
+    List<String> uploads() {
+        return uploads;
+    }
+
+    /** Returns the definition that the project ran before, if any. */
+    Optional<ProjectDefinition> previous() {
+        return target.previous();
+    }
+
+    ProjectPlanView view() {
+        String architecture = before.view().ids(CoreKinds.NODE).stream()
+                .flatMap(node ->
+                        ObservedNode.of(before.view(), node)
+                                .capacity()
+                                .flatMap(ObservedNode.Capacity::architecture)
+                                .stream())
+                .findFirst()
+                .orElse("");
+        return new ProjectPlanView(
+                order.name(),
+                diff(),
+                notes(),
+                Stream.concat(takeovers().stream(), losses().stream()).toList(),
+                uploads,
+                architecture);
+    }
+
+    private List<ProjectPlanView.ProjectChange> diff() {
+        return new ProjectDiff(target, before, was, changes.resources()).changes();
+    }
+
+    private List<String> notes() {
+        Resources after = changes.resources();
+        List<String> notes = new ArrayList<>();
+        if (!before.exists(ElasticKinds.PROJECT, order.id()) && !was.services().isEmpty()) {
+            notes.add("The project adopts the services that an earlier version of Covey made: %s."
+                    .formatted(String.join(", ", was.services().keySet())));
+        }
+        List<String> limited = target.definition().services().stream()
+                .filter(service -> !service.settings().has("memoryBytes")
+                        && !service.settings().has("flavor"))
+                .map(ServiceDefinition::name)
+                .toList();
+        if (!limited.isEmpty()) {
+            notes.add(
+                    "Unlike in Docker, a service has at most 512 MiB of memory and one processor unless it sets mem_limit and cpus. That holds for: %s."
+                            .formatted(String.join(", ", limited)));
+        }
+        for (ServiceDefinition service : target.definition().services()) {
+            ElasticSpec spec =
+                    target.existing(after, service.name()).orElseThrow().spec().definition();
+            if (!spec.member()
+                    .setting()
+                    .process()
+                    .hostname()
+                    .equals(service.settings().path("hostname").asString(""))) {
+                notes.add("The host name of '%s' stays only an alias, as in Covey 0.1.0.".formatted(service.name()));
+            }
+        }
+        Set<String> mounted = target.definition().volumes().stream()
+                .map(volume -> target.volumeId(after, volume.key()))
+                .collect(Collectors.toSet());
+        target.owned(after).volumes().values().stream()
+                .filter(volume -> !mounted.contains(volume.id()))
+                .forEach(volume -> notes.add(
+                        "No service mounts volume '%1$s'. Its data stays until you run 'covey volume delete %1$s'."
+                                .formatted(after.require(GuestKinds.VOLUME, volume.id())
+                                        .name())));
+        whyNoRoom().ifPresent(notes::add);
+        return notes;
+    }
+
+    /** Returns why the new services do not fit on the workers, beside each other. */
+    Optional<String> whyNoRoom() {
+        ChangeSequence without = new ChangeSequence(changes.context());
+        Resources after = without.resources();
+        after.list(GuestKinds.INSTANCE).stream()
+                .filter(instance -> instance.spec()
+                        .owner()
+                        .filter(owner -> !after.exists(CoreKinds.CLUSTER, owner.cluster()))
+                        .isPresent())
+                .forEach(instance ->
+                        without.add(without.context().newTransaction().delete(instance)));
+        WorkerInventory workers = new WorkerInventory(after, _ -> false);
+        Scheduler scheduler = workers.scheduler();
+        for (var service : target.owned(after).services().entrySet()) {
+            ElasticSpec spec = after.require(ElasticKinds.ELASTIC_CLUSTER, service.getValue())
+                    .spec()
+                    .definition();
+            ResourceRequirements need = workers.need(spec.member().onWorker().orElseThrow());
+            for (int count = 0;
+                    count < spec.initialSize() && !before.exists(CoreKinds.CLUSTER, service.getValue());
+                    count++) {
+                if (scheduler.place(need).isEmpty()) {
+                    return Optional.of(
+                            "No worker has room for service '%s'. %s".formatted(service.getKey(), scheduler.why(need)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether the project takes a volume that it has not created. */
+    boolean takesVolumes() {
+        return takenVolumes().findAny().isPresent();
+    }
+
+    private Stream<Resource<VolumeSpec, VolumeStatus>> takenVolumes() {
+        Set<String> mounted = was.services().values().stream()
+                .flatMap(id -> before
+                        .get(ElasticKinds.ELASTIC_CLUSTER, id)
+                        .flatMap(service -> service.spec().definition().member().onWorker())
+                        .stream())
+                .flatMap(template -> template.options().volumes().stream())
+                .map(VolumeMount::volume)
+                .collect(Collectors.toSet());
+        return target.owned(changes.resources()).volumes().values().stream()
+                .filter(volume -> !was.owns(volume.id()) && !mounted.contains(volume.id()))
+                .flatMap(volume -> before.get(GuestKinds.VOLUME, volume.id()).stream());
+    }
+
+    /** Returns a sentence for each thing of somebody else that the deploy may be taking. */
+    private List<String> takeovers() {
+        List<String> sentences = new ArrayList<>();
+        boolean named = changes.context().actor().scope().project().equals(order.name());
+        if (!named
+                && !order.source().isEmpty()
+                && !was.source().isEmpty()
+                && !order.source().equals(was.source())) {
+            sentences.add(
+                    "Project '%s' was last deployed from %s. This deploy takes it over, with its services and its data. For a separate project, choose another name."
+                            .formatted(order.name(), was.source()));
+        }
+        boolean adopts = !before.exists(ElasticKinds.PROJECT, order.id());
+        if (adopts
+                && diff().stream()
+                        .anyMatch(change -> change.action() == ProjectPlanView.ChangeAction.UPDATE
+                                && change.fields().stream()
+                                        .anyMatch(field -> field.field().startsWith("environment.")))) {
+            sentences.add(
+                    "The services of '%s' exist with other variables, and Covey has no record of who deployed them. This deploy takes them over, with their data."
+                            .formatted(order.name()));
+        }
+        takenVolumes()
+                .filter(volume -> PlacedVolume.of(before, volume).location().provisioned()
+                        || volume.spec().holdsData())
+                .forEach(volume -> sentences.add(
+                        "Volume '%s' exists and belongs to no project. This deploy takes it over, with its data."
+                                .formatted(volume.name())));
+        return sentences;
+    }
+
+    private List<String> losses() {
+        List<String> sentences = new ArrayList<>();
+        was.services().forEach((name, id) -> {
+            boolean keeps = changes.resources()
+                    .get(ElasticKinds.ELASTIC_CLUSTER, id)
+                    .filter(service -> service.spec().definition().shape().keepsData())
+                    .isPresent();
+            if (!keeps) {
+                loss(before, name, id).ifPresent(sentences::add);
+            }
+        });
+        return sentences;
+    }
+
+    /** Returns a sentence about the data that goes with a service's instance, if there is any. */
+    static Optional<String> loss(Resources resources, String name, String service) {
+        return Optional.of(pathsOutsideVolumes(resources, service))
+                .filter(paths -> !paths.isEmpty())
+                .map(paths ->
+                        "The data of service '%s' in its image's VOLUME %s is deleted, because no volume is mounted there."
+                                .formatted(name, String.join(", ", paths)));
+    }
+
+    /** Returns the VOLUMEs of a service's image whose data is on its instance's own disk. */
+    static List<String> pathsOutsideVolumes(Resources resources, String service) {
+        return members(resources, service)
+                .filter(member -> member.spec().updatesInPlace())
+                .flatMap(member -> ObservedInstance.of(resources.view(), member.id()).stream())
+                .flatMap(report -> report.declaredPaths().stream())
+                .toList();
+    }
+
+    /** Returns the instances of the service with this id, without the runs of commands. */
+    static Stream<Resource<WorkerInstanceSpec, InstanceStatus>> members(Resources resources, String service) {
+        return resources.list(GuestKinds.WORKER_INSTANCE).stream()
+                .filter(instance -> instance.spec()
+                        .owner()
+                        .filter(owner -> owner.isMember() && owner.cluster().equals(service))
+                        .isPresent());
+    }
+}

@@ -1,0 +1,255 @@
+package dev.covey.master.elastic.projects;
+
+import dev.covey.master.elastic.balancers.SiteDirectory;
+import dev.covey.master.elastic.control.ProjectVersion;
+import dev.covey.master.elastic.control.ProjectVersion.DeployPhase;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.instances.ProtectionView;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlattenedFields;
+import dev.covey.model.Resource;
+import dev.covey.model.StateEnum;
+import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ProjectSpec;
+import dev.covey.model.guests.GuestKinds;
+import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A project as the API returns it.
+ *
+ * @param why What it waits for, or what is wrong; empty if nothing is.
+ * @param version The newest version that was deployed completely; 0 for none.
+ * @param source Where its files were at the last deploy.
+ * @param operation The id of the operation that is working on it; empty for none.
+ * @param versions The kept versions, newest first.
+ * @param backedUpAt When its last backup began.
+ */
+public record ProjectView(
+        @FlattenedFields ResourceHeader header,
+        ProjectState state,
+        String why,
+        int version,
+        String source,
+        String operation,
+        List<ProjectService> services,
+        List<ProjectVolume> volumes,
+        List<DeployedVersion> versions,
+        Optional<Instant> backedUpAt) {
+
+    /** The overall state of a project. */
+    public enum ProjectState implements StateEnum {
+        /** An operation is deploying, rolling back, restoring or deleting it. */
+        UPDATING,
+        /** All services are healthy. */
+        ACTIVE,
+        /** A service is unhealthy or missing. */
+        DEGRADED,
+        /** The last deploy has neither succeeded nor been rolled back. */
+        FAILED
+    }
+
+    /**
+     * One service or job.
+     *
+     * @param name Its name within the project.
+     * @param resourceName Its name in the cluster.
+     * @param type service or job
+     * @param size Desired number of instances.
+     * @param addresses Its domains and its published ports.
+     * @param protection What the loss of its worker would do to it, in sentences; empty if it has no data.
+     */
+    public record ProjectService(
+            String name,
+            String id,
+            String resourceName,
+            String type,
+            String image,
+            ClusterStatus.State state,
+            String why,
+            int healthy,
+            int size,
+            List<String> addresses,
+            String protection) {}
+
+    /**
+     * One volume.
+     *
+     * @param key What the project's file calls it.
+     * @param services The names of the services and jobs that mount it.
+     * @param replicaNodeName The worker that has its replica; empty for none.
+     */
+    public record ProjectVolume(
+            String key,
+            String id,
+            String name,
+            long bytes,
+            List<String> services,
+            String nodeName,
+            String replicaNodeName) {}
+
+    /**
+     * One deploy.
+     *
+     * @param changes The services that it added, changed or removed.
+     * @param rollbackTo The version that it repeats, if a user has rolled back.
+     * @param why Why it has failed; empty unless it has.
+     */
+    public record DeployedVersion(
+            int number,
+            Instant createdAt,
+            String actor,
+            DeployPhase phase,
+            List<String> changes,
+            Optional<Integer> rollbackTo,
+            String why) {}
+
+    /** Builds the view of a stored project. */
+    public static ProjectView of(Resource<?, ?> resource, ProjectSpec spec, ViewContext context) {
+        Resources resources = context.resources();
+        var operation = ProjectOperations.running(resources, resource.name()).findFirst();
+        List<ProjectService> services = spec.services().entrySet().stream()
+                .flatMap(entry -> resources
+                        .get(ElasticKinds.ELASTIC_CLUSTER, entry.getValue())
+                        .map(cluster -> service(entry.getKey(), cluster, context))
+                        .stream())
+                .toList();
+        List<DeployedVersion> versions = ProjectVersion.list(resources.view(), resource.id()).stream()
+                .map(version -> version(version, operation.map(Resource::id)))
+                .toList();
+        Optional<String> failure = versions.stream()
+                .findFirst()
+                .filter(version -> version.phase() == DeployPhase.FAILED)
+                .map(DeployedVersion::why);
+        Optional<String> fault = Stream.concat(
+                        spec.services().entrySet().stream()
+                                .filter(entry -> !resources.exists(CoreKinds.CLUSTER, entry.getValue()))
+                                .map(entry -> "Service '%s' was deleted. Deploy the project again."
+                                        .formatted(entry.getKey())),
+                        services.stream()
+                                .filter(service -> service.state() != ClusterStatus.State.ACTIVE)
+                                .map(service -> service.name() + ": " + service.why()))
+                .findFirst();
+        boolean updating = operation
+                .filter(each -> !each.spec().type().equals(ProjectBackupJob.TYPE))
+                .isPresent();
+        return new ProjectView(
+                ResourceHeader.of(resource),
+                updating
+                        ? ProjectState.UPDATING
+                        : failure.isPresent()
+                                ? ProjectState.FAILED
+                                : fault.isPresent() ? ProjectState.DEGRADED : ProjectState.ACTIVE,
+                failure.filter(_ -> !updating).or(() -> fault).orElse(""),
+                versions.stream()
+                        .filter(version -> version.phase() == DeployPhase.DEPLOYED)
+                        .mapToInt(DeployedVersion::number)
+                        .max()
+                        .orElse(0),
+                spec.source(),
+                operation.map(Resource::id).orElse(""),
+                services,
+                spec.volumes().entrySet().stream()
+                        .flatMap(entry -> resources
+                                .get(GuestKinds.VOLUME, entry.getValue().id())
+                                .map(volume ->
+                                        volume(entry.getKey(), PlacedVolume.of(resources, volume), spec, context))
+                                .stream())
+                        .toList(),
+                versions,
+                spec.backedUpAt());
+    }
+
+    private static DeployedVersion version(ProjectVersion version, Optional<String> running) {
+        boolean abandoned = (version.phase() == DeployPhase.DEPLOYING || version.phase() == DeployPhase.ROLLING_BACK)
+                && running.filter(version.attempt()::startsWith).isEmpty();
+        return new DeployedVersion(
+                version.number(),
+                version.createdAt(),
+                version.actor(),
+                abandoned ? DeployPhase.FAILED : version.phase(),
+                version.changes(),
+                version.rollbackTo(),
+                abandoned
+                        ? "Its operation has ended early. Deploy the project again, or roll it back."
+                        : version.why());
+    }
+
+    private static ProjectService service(
+            String name, Resource<ElasticClusterSpec, ClusterStatus> cluster, ViewContext context) {
+        Resources resources = context.resources();
+        ElasticSpec spec = cluster.spec().definition();
+        ElasticState state =
+                ElasticState.of(resources.view(), cluster.id()).orElseGet(() -> ElasticState.first(spec.initialSize()));
+        var members = ProjectPlan.members(resources, cluster.id()).toList();
+        boolean completed = !members.isEmpty()
+                && members.stream()
+                        .allMatch(member -> member.status()
+                                .filter(status -> status.hasCompleted(
+                                        member.spec(), member.meta().generation()))
+                                .isPresent());
+        List<String> domains = new SiteDirectory(resources)
+                .domainsOf(cluster.id()).stream().map(Resource::name).toList();
+        Stream<String> balanced = Stream.of(spec.listener().port())
+                .filter(port -> port != 0 && domains.isEmpty())
+                .map(port -> "%d:%d".formatted(port, spec.listener().instancePort()));
+        Stream<String> direct = spec.hostPorts().stream()
+                .map(port -> "%s%d:%d%s"
+                        .formatted(
+                                port.address().isEmpty() ? "" : port.address() + ":",
+                                port.outside(),
+                                port.inside(),
+                                port.usesUdp() ? "/udp" : ""));
+        return new ProjectService(
+                name,
+                cluster.id(),
+                cluster.name(),
+                spec.shape().noun(),
+                context.name(GuestKinds.IMAGE, spec.member().image()),
+                state.status().state(),
+                completed
+                        ? "It has completed with the exit code 0."
+                        : state.status().why(),
+                state.healthy(),
+                state.size(),
+                Stream.of(domains.stream(), balanced, direct)
+                        .flatMap(all -> all)
+                        .toList(),
+                members.stream()
+                        .filter(member -> !member.spec().options().volumes().isEmpty()
+                                || !ProjectPlan.pathsOutsideVolumes(resources, cluster.id())
+                                        .isEmpty())
+                        .findFirst()
+                        .map(member -> ProtectionView.of(member, resources).summary())
+                        .orElse(""));
+    }
+
+    private static ProjectVolume volume(String key, PlacedVolume volume, ProjectSpec project, ViewContext context) {
+        List<String> services = project.services().entrySet().stream()
+                .filter(entry -> context.resources()
+                        .get(ElasticKinds.ELASTIC_CLUSTER, entry.getValue())
+                        .flatMap(cluster -> cluster.spec().definition().member().onWorker())
+                        .filter(template -> template.mounts(volume.id()))
+                        .isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+        return new ProjectVolume(
+                key,
+                volume.id(),
+                volume.name(),
+                volume.spec().bytes(),
+                services,
+                context.name(CoreKinds.NODE, volume.location().node()),
+                context.name(CoreKinds.NODE, volume.replicaNode().orElse("")));
+    }
+}

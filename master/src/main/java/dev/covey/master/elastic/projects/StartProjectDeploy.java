@@ -1,0 +1,246 @@
+package dev.covey.master.elastic.projects;
+
+import dev.covey.master.elastic.balancers.SiteDirectory;
+import dev.covey.master.elastic.clusters.StartDeploy;
+import dev.covey.master.elastic.control.ProjectVersion;
+import dev.covey.master.elastic.control.ProjectVersion.DeployPhase;
+import dev.covey.master.guests.images.ImageChecks;
+import dev.covey.master.guests.images.ImagePull;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ProjectDefinition;
+import dev.covey.model.elastic.ProjectDefinition.FileDefinition;
+import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
+import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
+import dev.covey.model.elastic.ProjectSpec;
+import dev.covey.model.json.Json;
+import dev.covey.model.net.SiteAddress;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks a deploy or a rollback as its caller, and starts the operation that carries it out.
+ *
+ * @param operation id that the operation will have
+ * @param order builds the request from the present state
+ */
+record StartProjectDeploy(
+        String operation, Function<CommandContext, DeployOrder> order, BlobStore blobs, StoreSealer seals)
+        implements Command {
+
+    /** The fields of settings that name something outside a project. */
+    private static final List<String> REFERENCES = List.of(
+            "login",
+            "secrets",
+            "keypair",
+            "together",
+            "dnsName",
+            "floatingAddress",
+            "createBastion",
+            "bastionImage",
+            "image");
+
+    /** Returns the request to deploy a definition. */
+    static DeployOrder deploying(String name, String source, ProjectDefinition definition, CommandContext context) {
+        FieldChecks.that(
+                name.matches(ProjectDefinition.NAME), "project", "up to 40 small letters, digits, - and _", name);
+        FieldChecks.text("source", source, 0, 1024);
+        FieldChecks.require(
+                !definition.services().isEmpty(),
+                "services",
+                "cannot be empty. To remove all services, delete the project.");
+        Resources resources = context.resources();
+        var project = resources.named(ElasticKinds.PROJECT, name);
+        ProjectSpec owned = project.map(Resource::spec).orElseGet(() -> ProjectAdoption.find(resources, name));
+        Map<String, ImagePull> pulls = new TreeMap<>();
+        Map<String, String> images = new TreeMap<>();
+        for (ServiceDefinition service : definition.services()) {
+            DeploySteps.about("Service '%s'".formatted(service.name()), () -> {
+                if (!service.built().isEmpty()) {
+                    ProjectUploads.find(resources, name, service.built())
+                            .filter(image -> image.spec().complete())
+                            .ifPresent(image -> images.put(service.name(), image.id()));
+                } else if (StartDeploy.isNeededFor(service.image(), resources)) {
+                    pulls.put(
+                            service.name(),
+                            ImagePull.ofReference(service.image(), login(service, owned, resources), context));
+                } else {
+                    images.put(
+                            service.name(),
+                            ImageChecks.requireComplete(resources, service.image())
+                                    .id());
+                }
+            });
+        }
+        return new DeployOrder(
+                project.map(Resource::id).orElseGet(context.ids()::id),
+                name,
+                source,
+                definition,
+                pulls,
+                images,
+                Optional.empty());
+    }
+
+    private static String login(ServiceDefinition service, ProjectSpec owned, Resources resources) {
+        return service.settings().has("login")
+                ? service.settings().path("login").asString("")
+                : resources
+                        .get(ElasticKinds.ELASTIC_CLUSTER, owned.services().getOrDefault(service.name(), ""))
+                        .flatMap(old -> StartDeploy.lastLogin(old.spec().definition(), service.image(), resources))
+                        .orElse("");
+    }
+
+    /**
+     * Returns the request to repeat a kept version, with its images.
+     *
+     * @param number empty for the last complete version before the newest one that the services have run
+     */
+    static DeployOrder repeating(String name, Optional<Integer> number, CommandContext context, StoreSealer seals) {
+        var project = context.resources().find(ElasticKinds.PROJECT, name);
+        List<ProjectVersion> versions = ProjectVersion.list(context.resources().view(), project.id());
+        ProjectVersion version = versions.stream()
+                .filter(each -> each.phase() != DeployPhase.ROLLED_BACK)
+                .skip(number.isPresent() ? 0 : 1)
+                .filter(each -> each.isDeployed() && number.orElse(each.number()) == each.number())
+                .findFirst()
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_version",
+                        number.map("The project keeps no version %d that was deployed."::formatted)
+                                        .orElse("No earlier version was deployed.")
+                                + " See 'covey project history %s'.".formatted(project.name())));
+        return new DeployOrder(
+                project.id(),
+                project.name(),
+                "",
+                version.open(project.id(), seals),
+                Map.of(),
+                version.images(),
+                Optional.of(version.number()));
+    }
+
+    @Override
+    public Kind kind() {
+        return CoreKinds.OPERATION;
+    }
+
+    @Override
+    public String verb() {
+        return "start";
+    }
+
+    @Override
+    public String action() {
+        return "project.deploy";
+    }
+
+    /** Returns what the deploy would do, or throws its refusal. */
+    ProjectPlanView preview(CommandContext context) {
+        return check(order.apply(context), context).view();
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        DeployOrder asked = order.apply(context);
+        ProjectOperations.requireIdle(context.resources(), asked.name(), operation);
+        ProjectPlan plan = check(asked, context);
+        if (!plan.uploads().isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "upload_missing",
+                    "The project has no upload %.12s. Upload it first."
+                            .formatted(plan.uploads().getFirst()));
+        }
+        ProjectOperations.requireConfirmed(context, plan.view().destroys());
+        SealedSecret sealed = seals.seal(new Key(CoreKinds.OPERATION, operation).specRow(), Json.text(asked));
+        return ProjectOperations.start(
+                context,
+                operation,
+                ProjectDeployJob.TYPE,
+                asked.name(),
+                new ProjectDeployJob.Parameters(asked.name(), sealed));
+    }
+
+    private ProjectPlan check(DeployOrder asked, CommandContext context) {
+        ProjectPlan plan = new ProjectPlan(asked, Map.of(), context, blobs, seals);
+        if (!context.actor().scope().project().isEmpty() && asked.rollbackTo().isEmpty()) {
+            Set<String> granted = plan.previous().stream()
+                    .flatMap(old -> outsiders(old, asked, context.resources()))
+                    .collect(Collectors.toSet());
+            Stream.concat(
+                            outsiders(asked.definition(), asked, context.resources()),
+                            Stream.of("a volume that it has not created").filter(_ -> plan.takesVolumes()))
+                    .filter(name -> !granted.contains(name))
+                    .findFirst()
+                    .ifPresent(name -> {
+                        throw new ProblemException(new Problem.Forbidden(
+                                "token_scope",
+                                "This token is limited to its project, and cannot begin to use %s. Deploy that change once with wider rights."
+                                        .formatted(name)));
+                    });
+        }
+        return plan;
+    }
+
+    /** Returns what a definition uses of the cluster beyond its project, in words. */
+    private static Stream<String> outsiders(ProjectDefinition definition, DeployOrder order, Resources resources) {
+        ProjectSpec owned = resources
+                .get(ElasticKinds.PROJECT, order.id())
+                .map(Resource::spec)
+                .orElse(ProjectSpec.EMPTY);
+        Stream<String> fields = Stream.concat(
+                        definition.services().stream().map(ServiceDefinition::settings),
+                        definition.volumes().stream().map(VolumeDefinition::settings))
+                .flatMap(settings -> REFERENCES.stream()
+                        .flatMap(field -> (settings.path(field).isObject()
+                                        ? settings.path(field).valueStream()
+                                        : Stream.of(settings.path(field)))
+                                .filter(value -> !value.isMissingNode())
+                                .map(value -> "%s %s".formatted(field, Json.text(value)))));
+        Stream<String> services = definition.services().stream()
+                .flatMap(service -> Stream.of(
+                                Stream.of("image " + service.image())
+                                        .filter(_ -> service.built().isEmpty()
+                                                && !StartDeploy.isNeededFor(service.image(), resources)),
+                                service.files().stream()
+                                        .map(FileDefinition::secret)
+                                        .filter(name -> !name.isEmpty())
+                                        .map("secret %s"::formatted),
+                                service.domains().stream()
+                                        .filter(domain -> new SiteDirectory(resources)
+                                                        .domainsAt(SiteAddress.parse(domain.name())
+                                                                .host())
+                                                        .stream()
+                                                        .anyMatch(other -> !owned.services()
+                                                                .containsValue(other.spec()
+                                                                        .cluster())))
+                                        .map(domain -> "domain " + domain.name()))
+                        .flatMap(names -> names));
+        return Stream.of(
+                        fields,
+                        services,
+                        definition.volumes().stream()
+                                .filter(VolumeDefinition::external)
+                                .map(volume -> "volume " + volume.name()))
+                .flatMap(names -> names);
+    }
+}
