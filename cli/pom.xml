@@ -9,10 +9,12 @@
 
   <dependencies>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId></dependency>
+    <dependency><groupId>dev.covey</groupId><artifactId>covey-compose</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
   </dependencies>

@@ -63,15 +63,15 @@ final class ApplyReport {
                 + (notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")");
     }
 
-    static String summary(List<PlannedChange> changes, boolean planned) {
+    static String summary(JsonNode changes, boolean planned) {
         String format = planned
                 ? "Plan: %d to create, %d to update, %d to delete, %d unchanged."
                 : "%d created, %d updated, %d deleted, %d unchanged.";
-        return format.formatted(
-                count(changes, "create"),
-                count(changes, "update"),
-                count(changes, "delete"),
-                count(changes, "unchanged"));
+        return format.formatted(Stream.of("create", "update", "delete", "unchanged")
+                .map(verb -> changes.valueStream()
+                        .filter(change -> change.path("action").asString("").equals(verb))
+                        .count())
+                .toArray());
     }
 
     static long count(List<PlannedChange> changes, String verb) {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Polls the API for {@code covey apply}, also through a change of master, and prints progress. For one thread. */
-final class ApplyWaiter {
+public final class ApplyWaiter {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration MAX_OUTAGE = Duration.ofMinutes(2);
 
@@ -28,7 +28,7 @@ final class ApplyWaiter {
     private final Map<String, OperationLog> logs = new HashMap<>();
 
     /** The timeout applies to each wait. */
-    ApplyWaiter(ApiClient client, Consumer<String> progress, InstantSource clock, Duration timeout) {
+    public ApplyWaiter(ApiClient client, Consumer<String> progress, InstantSource clock, Duration timeout) {
         this.client = client;
         this.progress = progress;
         this.clock = clock;
@@ -48,7 +48,7 @@ final class ApplyWaiter {
     }
 
     /** Waits until an operation has succeeded, and throws if it ends in another way. */
-    Api.Operation succeeded(String title, Api.Operation started) {
+    public Api.Operation succeeded(String title, Api.Operation started) {
         return reached(title, started, _ -> false);
     }
 

@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -61,26 +60,6 @@ final class ClusterInventory {
                 && find(DeclaredKind.IMAGE, image)
                         .map(view -> Api.Image.of(view).managed())
                         .orElse(true);
-    }
-
-    /** Returns the bytes of the largest disk of a worker for instances; empty if the caller can see no such worker. */
-    OptionalLong largestWorkerDisk() {
-        try {
-            return Api.ResourceList.of(client.list(ApiClient.CLUSTERS + "/self/nodes"))
-                    .itemsJson()
-                    .valueStream()
-                    .map(Api.Node::of)
-                    .filter(node -> node.hasLive()
-                            && node.roles().contains("worker")
-                            && node.purposes().contains("instances"))
-                    .mapToLong(node -> node.live().diskTotalBytes())
-                    .max();
-        } catch (CliException e) {
-            if (e.exit() != ExitCode.FORBIDDEN) {
-                throw e;
-            }
-            return OptionalLong.empty();
-        }
     }
 
     /**

@@ -9,7 +9,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,11 +32,10 @@ final class ExternalValues {
     private static final int MAX_BYTES = 256 * 1024;
 
     /** Replacing shorter values would garble messages and hide nothing. */
-    static final int MIN_REDACTED_LENGTH = 4;
+    private static final int MIN_REDACTED_LENGTH = 4;
 
     private final Map<String, String> environment;
     private final ProjectFiles files;
-    private final Set<String> namedVariables = new TreeSet<>();
     private final Set<String> read =
             new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
@@ -50,33 +48,16 @@ final class ExternalValues {
         return files;
     }
 
-    /** Notes that a file has named a variable. */
-    void noteVariable(String name) {
-        if (environment.containsKey(name) && !name.startsWith("=")) {
-            namedVariables.add(CellFormatter.safe(name));
-        }
-    }
-
     /** Notes the variables that a manifest's fields name, whether or not their values are needed yet. */
     void noteVariables(JsonNode value) {
         if (value instanceof POJONode holder
                 && holder.getPojo() instanceof Source source
                 && source.base().isEmpty()) {
-            noteVariable(source.name());
+            if (environment.containsKey(source.name())) {
+                files.noteVariable(source.name());
+            }
         }
         value.forEach(this::noteVariables);
-    }
-
-    /** Returns the variables of the user's environment that the files name. A cloned project can name any of them. */
-    List<String> namedVariables() {
-        return List.copyOf(namedVariables);
-    }
-
-    /** Returns how a generated manifest refers to a text that must stay out of plans and messages. */
-    Map<String, String> hide(String text) {
-        String name = "=" + environment.size(); // no real variable has such a name
-        environment.put(name, text);
-        return Map.of(FROM_ENV, name);
     }
 
     static boolean occurIn(JsonNode value) {

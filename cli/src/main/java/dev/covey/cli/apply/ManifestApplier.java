@@ -10,7 +10,6 @@ import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,6 @@ public final class ManifestApplier {
     private final OutputPrinter output;
     private final ExternalValues external;
     private final Map<List<String>, ResourceManifest> manifests = new LinkedHashMap<>();
-    private final Map<String, ComposeProject.StartOrder> startOrders = new HashMap<>();
     private final List<PlannedChange> changes;
 
     /** Checks all manifests and compares them with the cluster. */
@@ -58,7 +56,7 @@ public final class ManifestApplier {
         this.external = new ExternalValues(options.environment(), files.projectFiles());
         ManifestErrors errors = new ManifestErrors();
 
-        for (ManifestReader.YamlDocument document : translated(files, options, errors)) {
+        for (ManifestReader.YamlDocument document : files.documents()) {
             new ManifestBinder(document, errors, options.sizes())
                     .bind(inventory::schema)
                     .ifPresent(manifest -> add(manifests, manifest, errors));
@@ -70,26 +68,6 @@ public final class ManifestApplier {
         errors.requireNone(output);
     }
 
-    /** Returns the documents, with each Compose file replaced by the manifests that it stands for. */
-    private List<ManifestReader.YamlDocument> translated(
-            ManifestReader files, ApplyOptions options, ManifestErrors errors) {
-        List<ManifestReader.YamlDocument> documents = new ArrayList<>();
-        for (ManifestReader.YamlDocument document : files.documents()) {
-            if (!ComposeProject.isIn(document)) {
-                documents.add(document);
-            } else if (options.prune()) {
-                errors.add(
-                        "--prune",
-                        "With a Compose file, it would delete the clusters and volumes of all other projects.");
-            } else {
-                var project = new ComposeProject(document, options.environment(), external, inventory, errors);
-                documents.addAll(project.translate());
-                startOrders.putAll(project.startOrders());
-            }
-        }
-        return documents;
-    }
-
     private static void add(Map<List<String>, ResourceManifest> all, ResourceManifest manifest, ManifestErrors errors) {
         ResourceManifest first = all.putIfAbsent(List.of(manifest.kind().word(), manifest.name()), manifest);
         if (first != null) {
@@ -97,17 +75,17 @@ public final class ManifestApplier {
         }
     }
 
-    /** Prints what {@link #apply} would do. */
-    public void printPlan() {
+    /**
+     * Prints what {@link #apply} would do. The entries of projects, which print themselves, are for the same document.
+     */
+    public void printPlan(Supplier<List<ObjectNode>> projects) {
         if (!output.isMachineReadable()) {
             output.lines(ApplyReport.diff(changes));
-            external.files().readOutside().forEach(file -> output.value("! Reads a file outside the project: " + file));
-            external.namedVariables().forEach(name -> output.value("! Reads the environment variable " + name));
         }
         List<ObjectNode> all = changes.stream()
                 .map(change -> ApplyReport.json(change, Optional.empty()))
                 .toList();
-        finish(all, changes, true);
+        finish(all, projects, true);
     }
 
     /**
@@ -136,40 +114,34 @@ public final class ManifestApplier {
      * @param wait whether to wait until the declared instances and clusters run as declared
      * @param sshLogin the user's SSH session, which a firewall change must not block
      * @param confirmUnplanned gets the losses of a change that the plan did not mark, and throws to refuse
+     * @param projects deploys the projects among the files, after all else, and returns their entries for the report
      */
     public void apply(
             InstantSource clock,
             Duration timeout,
             boolean wait,
             Supplier<Optional<Api.ApplyFirewallRequest.Ssh>> sshLogin,
-            Consumer<List<String>> confirmUnplanned) {
+            Consumer<List<String>> confirmUnplanned,
+            Supplier<List<ObjectNode>> projects) {
         ApiClient asking = inventory.client().confirmingWith(confirmUnplanned);
         ApiClient confirmed = inventory.client().confirmingWith(_ -> {});
         var waiter = new ApplyWaiter(inventory.client(), line -> output.note(external.redacted(line)), clock, timeout);
         var workloads = new WorkloadRollouts(inventory, waiter, ApplyReport.count(changes, "delete") > 0);
-        // A job needs the services before it, and those after it need its result.
-        boolean waits = wait || startOrders.values().stream().anyMatch(ComposeProject.StartOrder::runs);
         List<ApplyExecutor.Outcome> done = new ArrayList<>();
         try {
             for (PlannedChange planned : changes) {
                 // Nothing is deleted after a failed deploy, and no wait uses up the time to confirm a firewall change.
                 boolean afterWorkloads =
                         planned.action() instanceof PlannedChange.Delete || planned.kind() == DeclaredKind.FIREWALL;
-                var order = startOrders.getOrDefault(planned.title(), ComposeProject.StartOrder.NONE);
                 if (afterWorkloads) {
                     workloads.verify();
-                } else if (planned.kind().isElastic()) {
-                    workloads.verify(order.after());
                 }
                 ApiClient client = planned.destroys().isEmpty() ? asking : confirmed;
                 done.add(execute(
                         afterWorkloads ? planned : afterPulls(planned, done),
                         new ApplyExecutor(inventory, client, output, waiter, sshLogin)));
-                if (waits && !afterWorkloads) {
+                if (wait && !afterWorkloads) {
                     workloads.add(done.getLast());
-                }
-                if (order.runs()) {
-                    workloads.run(planned);
                 }
             }
             workloads.verify();
@@ -181,7 +153,7 @@ public final class ManifestApplier {
                         .map(each ->
                                 ApplyReport.json(each.change(), each.operation().map(Api.Operation::id)))
                         .toList(),
-                done.stream().map(ApplyExecutor.Outcome::change).toList(),
+                projects,
                 false);
     }
 
@@ -232,15 +204,20 @@ public final class ManifestApplier {
         return new CliException(cause.exit(), "%s%s %s".formatted(external.redacted(cause), count, advice));
     }
 
-    private void finish(List<ObjectNode> all, List<PlannedChange> counted, boolean planned) {
+    private void finish(List<ObjectNode> all, Supplier<List<ObjectNode>> projects, boolean planned) {
+        List<ObjectNode> deployed = projects.get();
+        if (planned && !output.isMachineReadable()) {
+            output.lines(external.files().consents());
+        }
         ObjectNode answer = Json.object().put("plan", planned);
-        answer.putArray("changes").addAll(all);
+        answer.putArray("changes").addAll(all).addAll(deployed);
         external.files()
                 .readOutside()
                 .forEach(file -> answer.withArrayProperty("outsideFiles").add(file));
-        external.namedVariables()
+        external.files()
+                .namedVariables()
                 .forEach(
                         name -> answer.withArrayProperty("environmentVariables").add(name));
-        output.done(answer, ApplyReport.summary(counted, planned));
+        output.done(answer, ApplyReport.summary(answer.withArrayProperty("changes"), planned));
     }
 }

@@ -9,7 +9,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -21,7 +23,9 @@ import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
@@ -37,12 +41,15 @@ public final class ManifestReader {
         }
     }
 
-    private static final int MAX_BYTES = 16 << 20;
+    /** The size of the largest file. */
+    public static final int MAX_BYTES = 16 << 20;
+
     private static final int MAX_FILES = 10_000;
     private static final int MAX_DEPTH = 16;
     private static final int MAX_ALIASES = 1000;
 
     private final List<YamlDocument> documents = new ArrayList<>();
+    private final Map<Path, String> composeFiles = new LinkedHashMap<>();
     private final ProjectFiles projectFiles;
 
     /**
@@ -59,12 +66,18 @@ public final class ManifestReader {
                 parse(file, file.equals(source) ? text(file, standardInput) : projectFiles.read(file, file, MAX_BYTES));
             }
         }
-        if (documents.isEmpty()) {
+        if (documents.isEmpty() && composeFiles.isEmpty()) {
             throw usage("The input has no YAML document.");
         }
     }
 
-    ProjectFiles projectFiles() {
+    /** Returns the texts of the Compose files among them, by their absolute paths. */
+    public Map<Path, String> composeFiles() {
+        return composeFiles;
+    }
+
+    /** Returns what opens the files that they name. */
+    public ProjectFiles projectFiles() {
         return projectFiles;
     }
 
@@ -95,7 +108,8 @@ public final class ManifestReader {
         throw usage("'%s' is not a readable directory of at most %d YAML files.".formatted(source, MAX_FILES));
     }
 
-    private static String text(Path file, InputStream standardInput) {
+    /** Returns the text of a file that the user has named, or for {@code -} that of the stream. */
+    public static String text(Path file, InputStream standardInput) {
         try {
             if (isStandardInput(file)) {
                 return TextFile.decode(standardInput, MAX_BYTES);
@@ -118,6 +132,10 @@ public final class ManifestReader {
         try {
             checkDepth(file, new Parse(settings).parseString(text));
             for (Node root : new Compose(settings).composeAllFromString(text)) {
+                if (isCompose(root)) {
+                    composeFiles.put(file.toAbsolutePath().normalize(), text);
+                    continue;
+                }
                 List<Node> all = root instanceof SequenceNode list ? list.getValue() : List.of(root);
                 all.stream()
                         .filter(node -> !node.getTag().equals(Tag.NULL))
@@ -129,6 +147,15 @@ public final class ManifestReader {
         } catch (YamlEngineException e) {
             throw usage("%s: This is not valid YAML: %s.".formatted(place(file, Optional.empty()), e.getMessage()));
         }
+    }
+
+    private static boolean isCompose(Node root) {
+        List<String> keys = root instanceof MappingNode mapping
+                ? mapping.getValue().stream()
+                        .map(entry -> entry.getKeyNode() instanceof ScalarNode key ? key.getValue() : "")
+                        .toList()
+                : List.of();
+        return (keys.contains("services") || keys.contains("include")) && !keys.contains("kind");
     }
 
     /** The parser does not recurse, but the composer does. */

@@ -4,9 +4,7 @@ import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.cli.output.LogLines;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -84,44 +81,20 @@ final class WorkloadRollouts {
 
     /** Waits for the outcome of each workload, and then throws if any has failed. */
     void verify() {
-        verify(List.copyOf(checks.keySet()));
-    }
-
-    /** The same for the workloads with these titles, unless that has been done. */
-    void verify(List<String> titles) {
         startInstances();
         List<String> failures = new ArrayList<>();
         ExitCode exit = ExitCode.UNKNOWN;
         for (Map.Entry<String, Runnable> check : checks.entrySet()) {
             try {
-                if (titles.contains(check.getKey())) {
-                    check.getValue().run();
-                }
+                check.getValue().run();
             } catch (CliException e) {
                 failures.add(check.getKey() + ": " + e.getMessage());
                 exit = exit == ExitCode.FAILED ? exit : e.exit();
             }
         }
-        titles.forEach(checks::remove);
+        checks.clear();
         if (!failures.isEmpty()) {
             throw new CliException(exit, String.join(" ", failures));
-        }
-    }
-
-    /** Runs the command of a job that has been added, and throws unless it succeeds. */
-    void run(PlannedChange job) {
-        verify(List.of(job.title()));
-        Consumer<String> notes = line -> waiter.note(job.title(), line);
-        try (LogLines log = new LogLines(line -> notes.accept("| " + CellFormatter.safe(line)))) {
-            Api.Elastic.Run ended = new ClusterRun(
-                            inventory.client(),
-                            inventory.path(job.kind(), cluster(job).json()),
-                            job.kind().word(),
-                            List.of())
-                    .follow(new InstanceOutputPrinter(log, log), notes, waiter::now, waiter.timeout());
-            if (!ended.state().equalsIgnoreCase("succeeded")) {
-                throw new CliException(ExitCode.FAILED, job.title() + ": " + CellFormatter.text(ended.message()));
-            }
         }
     }
 

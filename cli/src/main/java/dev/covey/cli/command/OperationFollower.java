@@ -8,6 +8,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OperationLog;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.elastic.ProjectSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -59,6 +60,7 @@ public final class OperationFollower {
             // An operation that follows a version's roll-out would only report the same outcome again.
             boolean followsVersion =
                     last.parameters().has("cluster") && last.parameters().has("version");
+            followsVersion |= last.parameters().has(ProjectSpec.PARAMETER);
             String advice = followsVersion ? "" : " To try again, run 'covey operation retry %s'.".formatted(id);
             throw new CliException(
                     ExitCode.FAILED,

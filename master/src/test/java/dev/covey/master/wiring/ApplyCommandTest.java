@@ -494,7 +494,8 @@ final class ApplyCommandTest {
                 new OutputPrinter(OutputFormat.TABLE, ignored, ignored),
                 new ManifestApplier.ApplyOptions(false, false, Map.of("NOTE", "mine"), Long::parseLong));
         cluster.client().patch("/v1/clusters/self/users/ben", Map.of("note", "theirs"));
-        assertThatThrownBy(() -> applier.apply(InstantSource.system(), Duration.ZERO, true, Optional::empty, _ -> {}))
+        assertThatThrownBy(() ->
+                        applier.apply(InstantSource.system(), Duration.ZERO, true, Optional::empty, _ -> {}, List::of))
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining("Made 0 of 1 changes");
         assertThat(cluster.get("users/ben").path("note").asString()).isEqualTo("theirs");

@@ -1,19 +1,31 @@
 package dev.covey.cli.command.cluster;
 
+import dev.covey.cli.api.Api;
+import dev.covey.cli.apply.ApplyWaiter;
 import dev.covey.cli.apply.ManifestApplier;
 import dev.covey.cli.apply.ManifestReader;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.cluster.settings.SshLogin;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.project.ProjectDeployer;
+import dev.covey.cli.project.ProjectReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey apply} command. */
 @Command(
@@ -79,16 +91,47 @@ public final class ApplyCommand implements Runnable {
     @Override
     public void run() {
         Duration maxWait = ApiRequests.parseDuration(timeout);
+        ManifestReader reader = new ManifestReader(files, readable, System.in);
+        if (prune && !reader.composeFiles().isEmpty()) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "--prune: A Compose file needs no pruning, because it is its project's whole state. Nothing was changed.");
+        }
         ManifestApplier applier = new ManifestApplier(
-                new ManifestReader(files, readable, System.in),
+                reader,
                 options.client(),
                 options.output(),
                 new ManifestApplier.ApplyOptions(prune, resend, System.getenv(), ApiRequests::size));
+        Supplier<List<ObjectNode>> projects = () -> ProjectDeployer.group(reader.composeFiles()).stream()
+                .flatMap(texts -> deploy(texts, reader, maxWait).stream())
+                .toList();
         if (plan) {
-            applier.printPlan();
+            applier.printPlan(projects);
         } else {
             applier.confirm(confirm::ask);
-            applier.apply(clock, maxWait, !noWait, SshLogin::find, losses -> confirm.askToDestroy(options, losses));
+            applier.apply(
+                    clock, maxWait, !noWait, SshLogin::find, losses -> confirm.askToDestroy(options, losses), projects);
+        }
+    }
+
+    /** Plans or deploys one project, and returns its entries for the report. */
+    private List<ObjectNode> deploy(SequencedMap<Path, String> texts, ManifestReader reader, Duration maxWait) {
+        var choices = new ProjectDeployer.DeployChoices(Optional.empty(), false, System.getenv());
+        OutputPrinter output = options.output();
+        try (var deployer = new ProjectDeployer(texts, reader.projectFiles(), choices, options.client(), output)) {
+            if (plan) {
+                deployer.printPlan();
+                return ProjectReport.entries(deployer.plan(), Optional.empty());
+            }
+            var waiter = new ApplyWaiter(options.client(), output::note, clock, maxWait);
+            String title = "project '%s'".formatted(deployer.plan().project());
+            Api.Operation started = deployer.deploy(losses -> confirm.askToDestroy(options, losses), operation -> {
+                if (!noWait) {
+                    output.note(CellFormatter.text(
+                            waiter.succeeded(title, operation).status().result()));
+                }
+            });
+            return ProjectReport.entries(deployer.plan(), Optional.of(started.id()));
         }
     }
 }

@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -45,6 +47,23 @@ final class ClusterLogs {
         this.client = client;
         this.output = output;
         this.path = path;
+    }
+
+    /** Follows the logs of several services, each on a thread of its own, until all of them are deleted. */
+    static void followAll(List<ClusterLogs> services, int lines) {
+        List<FutureTask<Boolean>> tasks = services.stream()
+                .map(each -> new FutureTask<>(() -> each.follow(lines), true))
+                .toList();
+        tasks.forEach(Thread::startVirtualThread);
+        try {
+            for (FutureTask<Boolean> task : tasks) {
+                task.get();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof CliException refusal ? refusal : new IllegalStateException(e);
+        }
     }
 
     /** Prints the last lines of one instance after the other. Returns 1 if any log is missing, else 0. */

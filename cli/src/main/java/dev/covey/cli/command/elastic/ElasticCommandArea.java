@@ -10,7 +10,8 @@ public final class ElasticCommandArea implements CommandArea {
 
     @Override
     public void addTo(CommandRegistry registry, InstantSource clock) {
-        registry.listIn(HelpSection.APPLICATIONS, "service job");
+        registry.listIn(HelpSection.APPLICATIONS, "project service job");
+        registry.group("project", () -> new ProjectCommands(clock));
         registry.listIn(HelpSection.INSTANCES, "loadbalancer cloud");
         registry.group("cluster", () -> new ClusterCommands(clock));
         registry.nest("cluster", () -> new DomainCommands());

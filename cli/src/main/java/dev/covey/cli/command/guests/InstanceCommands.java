@@ -2,6 +2,7 @@ package dev.covey.cli.command.guests;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.ImageFile;
 import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;

@@ -148,6 +148,7 @@ public final class AccountCommands {
                             .text("ROLE", token.role())
                             .text("KINDS", token.kinds())
                             .text("VERBS", token.verbs())
+                            .text("PROJECT", token.project())
                             .text("OWNER", token.owner())
                             .text("BY", token.createdBy())
                             .time("EXPIRES", token.expiresAt()));
@@ -174,6 +175,12 @@ public final class AccountCommands {
                         @Nullable
                         List<String> verbs,
                 @Option(
+                                names = "--project",
+                                paramLabel = "PROJECT",
+                                description = "Limit it to one project, which need not exist yet.")
+                        @Nullable
+                        String project,
+                @Option(
                                 names = "--owner",
                                 paramLabel = "ADMIN",
                                 description =
@@ -196,6 +203,7 @@ public final class AccountCommands {
                     .role(role)
                     .kinds(kinds)
                     .verbs(verbs)
+                    .project(project)
                     .owner(owner)
                     .expiresAt(at);
             Api.TokenWithSecret made = Api.TokenWithSecret.of(options.client().post(ALL, body));

@@ -1,9 +1,6 @@
-package dev.covey.cli.command.guests;
+package dev.covey.cli.client;
 
 import dev.covey.cli.api.Api;
-import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.CliException;
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.guests.storage.ImageChecksum;
 import dev.covey.model.guests.storage.ImageLayoutDetector;
@@ -21,13 +18,13 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /** A local file to upload as an image: a tar file, a virtual machine's disk, or an ISO. */
-record ImageFile(Path path) {
+public record ImageFile(Path path) {
 
     /** The upload chunk size, in bytes. */
     private static final int PART = 256 << 10;
 
     /** The length, in bytes. */
-    long bytes() {
+    public long bytes() {
         try {
             return Files.size(path);
         } catch (IOException e) {
@@ -36,12 +33,12 @@ record ImageFile(Path path) {
     }
 
     /** Returns the file's SHA-256 in hexadecimal. */
-    String digest() {
+    public String digest() {
         return HexFormat.of().formatHex(fill(Sha256Digests.newDigest()).digest());
     }
 
     /** Throws unless the file has this checksum. */
-    void verify(ImageChecksum checksum) {
+    public void verify(ImageChecksum checksum) {
         Optional<String> mismatch = checksum.mismatch(fill(checksum.newDigest()));
         if (mismatch.isPresent()) {
             throw new CliException(ExitCode.FAILED, mismatch.get());
@@ -61,7 +58,7 @@ record ImageFile(Path path) {
     }
 
     /** Returns the file's layout as the API names it, judged by its content. */
-    String layout() {
+    public String layout() {
         try {
             return EnumNames.of(ImageLayoutDetector.detect(path, path.toString()));
         } catch (FileSystemException e) {
@@ -72,7 +69,7 @@ record ImageFile(Path path) {
     }
 
     /** Uploads the file, resuming after the bytes that the cluster already has. */
-    void send(ApiClient client, String to) {
+    public void send(ApiClient client, String to) {
         long all = bytes();
         long arrived = Api.ImageProgress.of(client.upload(to, new byte[0])).arrived();
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
