@@ -12,7 +12,7 @@ import java.util.List;
 final class OperationSteps {
     static final List<ChaosStep> ALL = List.of(
             ChaosStep.of("rollout", StepKind.CHANGE, OperationSteps::rollOut),
-            InPlaceUpdateStep.STEP,
+            ProjectDeployStep.STEP,
             ChaosStep.of("resize", StepKind.CHANGE, step -> resize(step.cluster, 6))
                     .undoneBy(step -> resize(step.cluster, 3)),
             ChaosStep.of("firewall", StepKind.CHANGE, OperationSteps::changeFirewall),
