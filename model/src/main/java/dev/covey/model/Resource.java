@@ -30,4 +30,9 @@ public record Resource<S extends ResourceSpec, T extends ResourceStatus>(
     public <V extends S> Resource<V, T> narrowedTo(V variant) {
         return new Resource<>(kind, meta, variant, status, revision);
     }
+
+    /** Returns what users call it, such as {@code volume} or {@code service}. */
+    public String noun() {
+        return spec.noun().orElse(kind().word());
+    }
 }

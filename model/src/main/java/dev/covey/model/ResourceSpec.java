@@ -1,6 +1,7 @@
 package dev.covey.model;
 
 import java.util.Map;
+import java.util.Optional;
 
 /** The desired state of a resource, as declared by its owner. Each implementation belongs to one {@link Kind}. */
 public interface ResourceSpec {
@@ -11,5 +12,10 @@ public interface ResourceSpec {
      */
     default Map<String, Object> uniqueFields() {
         return Map.of();
+    }
+
+    /** Returns what users call such a resource, if that is not the word for its kind. */
+    default Optional<String> noun() {
+        return Optional.empty();
     }
 }

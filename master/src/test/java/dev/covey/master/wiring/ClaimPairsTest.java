@@ -66,12 +66,12 @@ final class ClaimPairsTest {
                             ""),
                     new Way(
                             "balancer",
-                            "cluster 'NAME'",
+                            "service 'NAME'",
                             ELASTIC + "'port': ITEM}",
                             "PATCH /v1/clusters/NAME/ID {'port': ITEM}"),
                     new Way(
                             "host port",
-                            "cluster 'NAME'",
+                            "service 'NAME'",
                             ELASTIC + "'maxSize': 1, 'hostPorts': [{'outside': ITEM, 'inside': 80}]}",
                             "PATCH /v1/clusters/NAME/ID {'hostPorts': [{'outside': ITEM, 'inside': 80}]}"),
                     panel("'https://NAME.example.org:ITEM/sub'"),
@@ -94,7 +94,7 @@ final class ClaimPairsTest {
                     new Way("network", "network 'NAME'", "POST networks {'name': 'NAME', 'range': 'SUBNET'}", ""),
                     new Way(
                             "floating",
-                            "cluster 'NAME'",
+                            "service 'NAME'",
                             ELASTIC + "'port': PORT, 'floatingAddress': 'ITEM'}",
                             "PATCH /v1/clusters/NAME/ID {'floatingAddress': 'ITEM'}"),
                     new Way("virtual", "virtual IP", "", "PUT address/virtual-ip {'address': 'ITEM'}")),

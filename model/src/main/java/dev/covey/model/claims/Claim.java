@@ -27,7 +27,7 @@ public record Claim(ClaimedItem item, String node, ClaimUse use, Owner owner, bo
 
         /** Returns a resource as an owner. */
         public static Owner of(Resource<?, ?> resource) {
-            return new Owner(resource.key(), "%s '%s'".formatted(resource.kind().word(), resource.name()));
+            return new Owner(resource.key(), "%s '%s'".formatted(resource.noun(), resource.name()));
         }
 
         /** Returns the same owner with words before its title. */

@@ -5,6 +5,7 @@ import dev.covey.model.ResourceLookup;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.Claimant;
 import dev.covey.model.cluster.ClusterSpec;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A group of identical instances that grows and shrinks with its load. */
@@ -16,5 +17,10 @@ public record ElasticClusterSpec(ElasticSpec definition) implements ClusterSpec,
         boolean hasDomains = others.list(ElasticKinds.DOMAIN).stream()
                 .anyMatch(domain -> domain.spec().cluster().equals(self.id()));
         return definition.claims(Claim.Owner.of(self), hasDomains, others);
+    }
+
+    @Override
+    public Optional<String> noun() {
+        return Optional.of(definition.shape().noun());
     }
 }

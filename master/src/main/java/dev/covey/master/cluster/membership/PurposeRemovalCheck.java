@@ -35,7 +35,7 @@ record PurposeRemovalCheck(Resources resources, Resource<NodeSpec, NodeStatus> n
     private void requireUnused(NodePurpose purpose) {
         List<String> work = workloads
                 .ask(product -> product.needing(purpose, resources, node.id()))
-                .map(each -> "%s '%s'".formatted(each.kind().word(), each.name()))
+                .map(each -> "%s '%s'".formatted(each.noun(), each.name()))
                 .distinct()
                 .sorted()
                 .toList();

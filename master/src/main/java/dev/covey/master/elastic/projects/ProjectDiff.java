@@ -13,7 +13,6 @@ import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.DomainSpec;
-import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ProjectSpec;
@@ -87,14 +86,7 @@ record ProjectDiff(ProjectTarget target, Resources before, ProjectSpec was, Reso
                     : next.isEmpty()
                             ? ChangeAction.DELETE
                             : fields.isEmpty() ? ChangeAction.UNCHANGED : ChangeAction.UPDATE;
-            return next.or(() -> old).stream()
-                    .map(each -> new ProjectChange(
-                            action,
-                            each.spec() instanceof ElasticClusterSpec(ElasticSpec spec)
-                                    ? spec.shape().noun()
-                                    : each.kind().word(),
-                            each.name(),
-                            fields));
+            return next.or(() -> old).stream().map(each -> new ProjectChange(action, each.noun(), each.name(), fields));
         });
     }
 

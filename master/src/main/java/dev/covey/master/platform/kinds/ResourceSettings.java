@@ -172,8 +172,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         expectTargets(body, values, change);
         return plan(
                 spec,
-                patcher.fixedTargets(values, resources)
-                        .map(target -> target.kind().word() + " " + target.name()),
+                patcher.fixedTargets(values, resources).map(target -> target.noun() + " " + target.name()),
                 write);
     }
 

@@ -114,7 +114,7 @@ public final class AccessLogs implements AutoCloseable {
         Tail tail = tails.get(balancer);
         if (tail == null) {
             throw new TaskException(
-                    "This load balancer keeps no access log. Turn it on with 'covey cluster update NAME --access-log'.");
+                    "This load balancer keeps no access log. Turn it on with 'covey service update NAME --access-log'.");
         }
         output.begun();
         Batch batch = tail.last(Math.max(0, request.getLines()));
