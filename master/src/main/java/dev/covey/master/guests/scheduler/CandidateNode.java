@@ -15,6 +15,9 @@ public final class CandidateNode {
     /** CPU overcommit factor. Memory and disk are not overcommitted. */
     private static final int CPU_OVERCOMMIT = 4;
 
+    /** Most containers have the default limit of one processor and hardly use it, so more of them may share one. */
+    private static final int CONTAINER_CPU_OVERCOMMIT = 16;
+
     /** Reserved for the operating system and Covey. */
     private static final long OWN_MEMORY_BYTES = 256L << 20;
 
@@ -181,8 +184,10 @@ public final class CandidateNode {
             case PORTS -> Collections.disjoint(ports, needs.ports()) ? 0 : 1;
             case MEMORY -> memoryBytes + needs.memoryBytes() - (all.memoryBytes() - OWN_MEMORY_BYTES);
             case DISK -> needs.diskBytes() - freeDiskBytes();
-            case CPU ->
-                needs.cpuMillis() - Math.min(all.cpuMillis(), (long) all.cpuMillis() * CPU_OVERCOMMIT - cpuMillis);
+            case CPU -> {
+                long overcommit = needs.host().machine() ? CPU_OVERCOMMIT : CONTAINER_CPU_OVERCOMMIT;
+                yield needs.cpuMillis() - Math.min(all.cpuMillis(), all.cpuMillis() * overcommit - cpuMillis);
+            }
             default -> throw new IllegalArgumentException(reason + " is not an amount");
         };
     }
