@@ -203,7 +203,10 @@ public record WorkerInstanceSpec(
         return Stream.concat(ports.stream(), options.hostPorts().stream()).toList();
     }
 
-    /** Host ports belong to the member's cluster, which claims them before the member gets them. */
+    /**
+     * Host ports belong to the member's cluster, which claims them before the member gets them. They are free once the
+     * cluster is deleted, and the scheduler lets the next user wait until the member is gone.
+     */
     @Override
     public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
         String worker = self.status()
@@ -217,10 +220,10 @@ public record WorkerInstanceSpec(
         if (options.hostPorts().isEmpty()) {
             return own;
         }
-        Claim.Owner holder = owner.flatMap(each -> others.get(CoreKinds.CLUSTER, each.cluster()))
-                .map(Claim.Owner::of)
-                .orElseGet(() -> Claim.Owner.of(self));
-        return Stream.concat(own, hostPortClaims(holder, worker));
+        Optional<Claim.Owner> holder = owner.isEmpty()
+                ? Optional.of(Claim.Owner.of(self))
+                : others.get(CoreKinds.CLUSTER, owner.get().cluster()).map(Claim.Owner::of);
+        return Stream.concat(own, holder.stream().flatMap(each -> hostPortClaims(each, worker)));
     }
 
     /** Returns the claims on its host ports, for a worker or for none yet. */
