@@ -15,6 +15,7 @@ import dev.covey.model.elastic.ProjectDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +25,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,9 +39,6 @@ public final class ProjectDeployer implements AutoCloseable {
     /** The files that Docker Compose looks for, in its order. */
     private static final List<String> USUAL_NAMES =
             List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
-
-    /** Stands for an image that has yet to be built. */
-    private static final String UNBUILT = "0".repeat(64);
 
     /**
      * What a user has chosen.
@@ -190,7 +190,7 @@ public final class ProjectDeployer implements AutoCloseable {
         return new DeployBody(
                 project.definition()
                         .mapServices(service -> builds.containsKey(service.name())
-                                ? service.withBuilt(built.getOrDefault(service.name(), UNBUILT))
+                                ? service.withBuilt(built.getOrDefault(service.name(), ProjectDefinition.UNBUILT))
                                 : service),
                 source);
     }
@@ -272,5 +272,22 @@ public final class ProjectDeployer implements AutoCloseable {
     @Override
     public void close() {
         local.close();
+    }
+
+    /**
+     * Returns the full names of the services that a deploy has changed. A plan cannot know of a new image under an old
+     * tag.
+     */
+    public Set<String> changedBy(Api.Operation deploy) {
+        Api.Project now = Api.Project.of(client.get(path()));
+        List<String> changed = now.versions().stream()
+                .limit(1)
+                .filter(version -> !Instant.parse(version.createdAt()).isBefore(Instant.parse(deploy.createdAt())))
+                .flatMap(version -> version.changes().stream())
+                .toList();
+        return now.services().stream()
+                .filter(service -> changed.contains(service.name()))
+                .map(Api.Project.Service::resourceName)
+                .collect(Collectors.toSet());
     }
 }

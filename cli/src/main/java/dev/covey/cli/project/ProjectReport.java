@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -58,14 +59,18 @@ public final class ProjectReport {
         return json.equals("null") ? "(default)" : json;
     }
 
-    /** Returns the entries of a plan as {@code covey apply} reports its changes. */
-    public static List<ObjectNode> entries(Api.ProjectPlan plan, Optional<String> operation) {
+    /**
+     * Returns the entries of a plan as {@code covey apply} reports its changes.
+     *
+     * @param changed the names of services that have changed, whatever the plan says
+     */
+    public static List<ObjectNode> entries(Api.ProjectPlan plan, Optional<String> operation, Set<String> changed) {
         List<ObjectNode> entries = new ArrayList<>();
         for (var change : plan.changes()) {
             ObjectNode entry = Json.tree(new ApplyEntry(
                     change.kind(),
                     change.name(),
-                    change.action(),
+                    change.action().equals("unchanged") && changed.contains(change.name()) ? "update" : change.action(),
                     change.fieldsJson(),
                     entries.isEmpty() ? plan.notes() : List.of(),
                     entries.isEmpty() ? plan.destroys() : List.of(),

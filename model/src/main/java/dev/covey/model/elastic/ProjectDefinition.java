@@ -27,6 +27,9 @@ public record ProjectDefinition(
     /** How many services and jobs a project may have. */
     public static final int MAX_SERVICES = 100;
 
+    /** In a plan, the digest of an image that has yet to be built. */
+    public static final String UNBUILT = "0".repeat(64);
+
     /** The names of projects. */
     public static final String NAME = "[a-z0-9][a-z0-9_-]{0,39}";
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -121,7 +122,7 @@ public final class ApplyCommand implements Runnable {
         try (var deployer = new ProjectDeployer(texts, reader.projectFiles(), choices, options.client(), output)) {
             if (plan) {
                 deployer.printPlan();
-                return ProjectReport.entries(deployer.plan(), Optional.empty());
+                return ProjectReport.entries(deployer.plan(), Optional.empty(), Set.of());
             }
             var waiter = new ApplyWaiter(options.client(), output::note, clock, maxWait);
             String title = "project '%s'".formatted(deployer.plan().project());
@@ -131,7 +132,8 @@ public final class ApplyCommand implements Runnable {
                             waiter.succeeded(title, operation).status().result()));
                 }
             });
-            return ProjectReport.entries(deployer.plan(), Optional.of(started.id()));
+            return ProjectReport.entries(
+                    deployer.plan(), Optional.of(started.id()), noWait ? Set.of() : deployer.changedBy(started));
         }
     }
 }

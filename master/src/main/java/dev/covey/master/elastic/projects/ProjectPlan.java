@@ -115,12 +115,19 @@ final class ProjectPlan {
         images.putAll(pulled);
         order.definition().services().stream()
                 .filter(service -> !images.containsKey(service.name()))
-                .forEach(service -> images.put(
-                        service.name(),
-                        ProjectUploads.find(changes.resources(), order.name(), service.built())
-                                .orElseThrow()
-                                .id()));
+                .forEach(service -> images.put(service.name(), builtImage(service)));
         return images;
+    }
+
+    /** The image that a service runs stands in for one that has yet to be built, as it does for a pull. */
+    private String builtImage(ServiceDefinition service) {
+        return Optional.ofNullable(was.services().get(service.name()))
+                .filter(_ -> service.built().equals(ProjectDefinition.UNBUILT))
+                .flatMap(id -> before.get(ElasticKinds.ELASTIC_CLUSTER, id))
+                .map(running -> running.spec().definition().member().image())
+                .orElseGet(() -> ProjectUploads.find(changes.resources(), order.name(), service.built())
+                        .orElseThrow()
+                        .id());
     }
 
     private String placeholder(String name, String digest) {
