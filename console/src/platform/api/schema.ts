@@ -168,6 +168,10 @@ export interface AuditList {
   incomplete?: boolean;
 }
 
+export interface BackUpProjectRequest {
+  repository?: string | null;
+}
+
 export interface BackupFileRequest {
   path: string;
   volume?: string | null;
@@ -560,11 +564,18 @@ export interface CreateClusterRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  droppedCapabilities?: string[];
   entrypoint?: string[];
   runAs?: string;
   workingDirectory?: string;
   sharedMemoryBytes?: number;
   ulimits?: string[];
+  init?: boolean;
+  readOnlyRoot?: boolean;
+  tmpfs?: string[];
+  hostname?: string;
+  stopSignal?: string;
+  openStdin?: boolean;
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -580,9 +591,17 @@ export interface CreateClusterRequest {
     outside: number;
     inside: number;
     protocol?: "tcp" | "udp";
+    address?: string;
   }[];
   stateful?: boolean;
   together?: string;
+  protect?: boolean;
+  restartPolicy?: "always" | "onFailure" | "never";
+  files?: {
+    path: string;
+    image: string;
+    entry?: string;
+  }[];
   healthCommand?: string;
   healthCommandIntervalSeconds?: number;
   healthCommandTimeoutSeconds?: number;
@@ -623,6 +642,8 @@ export interface CreateClusterRequest {
   job?: boolean;
   cron?: string;
   runTimeoutSeconds?: number;
+  networkGroups?: string[];
+  internalOnly?: boolean;
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -751,11 +772,18 @@ export interface CreateInstanceRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  droppedCapabilities?: string[];
   entrypoint?: string[];
   runAs?: string;
   workingDirectory?: string;
   sharedMemoryBytes?: number;
   ulimits?: string[];
+  init?: boolean;
+  readOnlyRoot?: boolean;
+  tmpfs?: string[];
+  hostname?: string;
+  stopSignal?: string;
+  openStdin?: boolean;
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -764,6 +792,7 @@ export interface CreateInstanceRequest {
     outside: number;
     inside: number;
     protocol?: "tcp" | "udp";
+    address?: string;
   }[];
   class?: "keep" | "replica" | "singleton";
   disposableDisk?: boolean;
@@ -804,11 +833,18 @@ export interface CreateJobRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  droppedCapabilities?: string[];
   entrypoint?: string[];
   runAs?: string;
   workingDirectory?: string;
   sharedMemoryBytes?: number;
   ulimits?: string[];
+  init?: boolean;
+  readOnlyRoot?: boolean;
+  tmpfs?: string[];
+  hostname?: string;
+  stopSignal?: string;
+  openStdin?: boolean;
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -821,8 +857,15 @@ export interface CreateJobRequest {
     readOnly?: boolean | null;
   }[];
   together?: string;
+  files?: {
+    path: string;
+    image: string;
+    entry?: string;
+  }[];
   cron?: string;
   runTimeoutSeconds?: number;
+  networkGroups?: string[];
+  internalOnly?: boolean;
 }
 
 export interface CreateJoinStringRequest {
@@ -895,11 +938,18 @@ export interface CreateServiceRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  droppedCapabilities?: string[];
   entrypoint?: string[];
   runAs?: string;
   workingDirectory?: string;
   sharedMemoryBytes?: number;
   ulimits?: string[];
+  init?: boolean;
+  readOnlyRoot?: boolean;
+  tmpfs?: string[];
+  hostname?: string;
+  stopSignal?: string;
+  openStdin?: boolean;
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -915,9 +965,17 @@ export interface CreateServiceRequest {
     outside: number;
     inside: number;
     protocol?: "tcp" | "udp";
+    address?: string;
   }[];
   stateful?: boolean;
   together?: string;
+  protect?: boolean;
+  restartPolicy?: "always" | "onFailure" | "never";
+  files?: {
+    path: string;
+    image: string;
+    entry?: string;
+  }[];
   healthCommand?: string;
   healthCommandIntervalSeconds?: number;
   healthCommandTimeoutSeconds?: number;
@@ -956,6 +1014,8 @@ export interface CreateServiceRequest {
   releaseCommand?: string;
   releaseTimeoutSeconds?: number;
   runTimeoutSeconds?: number;
+  networkGroups?: string[];
+  internalOnly?: boolean;
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -996,6 +1056,7 @@ export interface CreateTokenRequest {
   role?: null | "admin" | "operator" | "support" | "viewer" | "reseller";
   kinds?: string[] | null;
   verbs?: ("read" | "create" | "update" | "delete")[] | null;
+  project?: string | null;
   owner?: string | null;
   expiresAt?: string | null;
 }
@@ -1071,6 +1132,49 @@ export interface Deletion {
   restoreCommand: string;
 }
 
+export interface DeployProjectRequest {
+  definition?: {
+    services: {
+      name: string;
+      image: string;
+      built?: string;
+      settings?: Record<string, unknown>;
+      volumes?: {
+        volume: string;
+        path: string;
+        readOnly?: boolean;
+      }[];
+      files?: {
+        path: string;
+        source?: string;
+        text?: string;
+        secret?: string;
+        archive?: string;
+        entry?: string;
+      }[];
+      domains?: {
+        name: string;
+        settings?: Record<string, unknown>;
+      }[];
+      dependsOn?: {
+        service: string;
+        healthy?: boolean;
+      }[];
+      runsOnDeploy?: boolean;
+    }[];
+    volumes?: {
+      key: string;
+      name?: string;
+      external?: boolean;
+      seed?: string;
+      settings?: Record<string, unknown>;
+    }[];
+  } | null;
+  compose?: string | null;
+  variables?: string | null;
+  source: string;
+}
+
 export interface Device {
   id: string;
   system: string;
@@ -1133,11 +1237,18 @@ export interface Elastic {
   userData: boolean;
   capabilities: string[];
   maxProcesses: number;
+  droppedCapabilities: string[];
   entrypoint: string[];
   runAs: string;
   workingDirectory: string;
   sharedMemoryBytes: number;
   ulimits: string[];
+  init: boolean;
+  readOnlyRoot: boolean;
+  tmpfs: string[];
+  hostname: string;
+  stopSignal: string;
+  openStdin: boolean;
   command: string[];
   environment: string[];
   secrets: Record<string, string>;
@@ -1194,9 +1305,20 @@ export interface Elastic {
     outside: number;
     inside: number;
     protocol: "tcp" | "udp";
+    address: string;
   }[];
   stateful: boolean;
   together: string;
+  protect: boolean;
+  restartPolicy: "always" | "onFailure" | "never";
+  files: {
+    path: string;
+    image: string;
+    entry: string;
+  }[];
+  networkGroups: string[];
+  internalOnly: boolean;
+  project: string;
   aliases: string[];
   runs: {
     version: number;
@@ -1757,11 +1879,18 @@ export interface Instance {
   userData: boolean;
   capabilities: string[];
   maxProcesses: number;
+  droppedCapabilities: string[];
   entrypoint: string[];
   runAs: string;
   workingDirectory: string;
   sharedMemoryBytes: number;
   ulimits: string[];
+  init: boolean;
+  readOnlyRoot: boolean;
+  tmpfs: string[];
+  hostname: string;
+  stopSignal: string;
+  openStdin: boolean;
   command: string[];
   environment: string[];
   secrets: Record<string, string>;
@@ -1772,6 +1901,7 @@ export interface Instance {
     outside: number;
     inside: number;
     protocol: "tcp" | "udp";
+    address: string;
   }[];
   class: "keep" | "replica" | "singleton";
   cluster: string;
@@ -2397,6 +2527,66 @@ export interface Problem {
   detail: string;
 }
 
+export interface Project {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  state: "Updating" | "Active" | "Degraded" | "Failed";
+  why: string;
+  version: number;
+  source: string;
+  operation: string;
+  services: {
+    name: string;
+    id: string;
+    resourceName: string;
+    type: string;
+    image: string;
+    state: "Provisioning" | "Active" | "Degraded" | "Unavailable" | "Archived";
+    why: string;
+    healthy: number;
+    size: number;
+    addresses: string[];
+    protection: string;
+  }[];
+  volumes: {
+    key: string;
+    id: string;
+    name: string;
+    bytes: number;
+    services: string[];
+    nodeName: string;
+    replicaNodeName: string;
+  }[];
+  versions: {
+    number: number;
+    createdAt: string;
+    actor: string;
+    phase: "Deploying" | "Deployed" | "RollingBack" | "RolledBack" | "Failed";
+    changes: string[];
+    rollbackTo: number | null;
+    why: string;
+  }[];
+  backedUpAt: string | null;
+}
+
+export interface ProjectBackup {
+  id: string;
+  project: string;
+  savedAt: string;
+  volumeBytes: number;
+}
+
+export interface ProjectBackupList {
+  items: ProjectBackup[];
+  continue?: string;
+  revision: number;
+  incomplete?: boolean;
+}
+
 export interface ProjectInventory {
   images: {
     id: string;
@@ -2414,6 +2604,49 @@ export interface ProjectInventory {
     id: string;
     name: string;
   }[];
+}
+
+export interface ProjectList {
+  items: Project[];
+  continue?: string;
+  revision: number;
+  incomplete?: boolean;
+}
+
+export interface ProjectPlan {
+  project: string;
+  changes: {
+    action: "create" | "update" | "delete" | "unchanged";
+    kind: string;
+    name: string;
+    fields: {
+      field: string;
+      from: string;
+      to: string;
+    }[];
+  }[];
+  notes: string[];
+  destroys: string[];
+  uploads: string[];
+  architecture: string;
+}
+
+export interface ProjectUpload {
+  missing: string[];
+}
+
+export interface ProjectUploadProgress {
+  arrived: number;
+}
+
+export interface ProjectUploadRequest {
+  digest: string;
+  bytes: number;
+  service?: string | null;
+  layers?: {
+    digest: string;
+    bytes: number;
+  }[] | null;
 }
 
 export interface Protection {
@@ -2515,6 +2748,11 @@ export interface Reseller {
   timeZone: string;
 }
 
+export interface RestoreProjectRequest {
+  backup?: string | null;
+  repository?: string | null;
+}
+
 export interface RetryOperationRequest {
   server?: {
     host: string;
@@ -2524,6 +2762,10 @@ export interface RetryOperationRequest {
     privateKey?: string | null;
     hostKey?: string | null;
   } | null;
+}
+
+export interface RollBackProjectRequest {
+  version?: number | null;
 }
 
 export interface RollbackRequest {
@@ -2719,11 +2961,18 @@ export interface SimulateScalingRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  droppedCapabilities?: string[];
   entrypoint?: string[];
   runAs?: string;
   workingDirectory?: string;
   sharedMemoryBytes?: number;
   ulimits?: string[];
+  init?: boolean;
+  readOnlyRoot?: boolean;
+  tmpfs?: string[];
+  hostname?: string;
+  stopSignal?: string;
+  openStdin?: boolean;
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -2739,9 +2988,17 @@ export interface SimulateScalingRequest {
     outside: number;
     inside: number;
     protocol?: "tcp" | "udp";
+    address?: string;
   }[];
   stateful?: boolean;
   together?: string;
+  protect?: boolean;
+  restartPolicy?: "always" | "onFailure" | "never";
+  files?: {
+    path: string;
+    image: string;
+    entry?: string;
+  }[];
   healthCommand?: string;
   healthCommandIntervalSeconds?: number;
   healthCommandTimeoutSeconds?: number;
@@ -2782,6 +3039,8 @@ export interface SimulateScalingRequest {
   job?: boolean;
   cron?: string;
   runTimeoutSeconds?: number;
+  networkGroups?: string[];
+  internalOnly?: boolean;
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -2915,6 +3174,7 @@ export interface Token {
   role: "admin" | "operator" | "support" | "viewer" | "reseller";
   kinds: string[];
   verbs: ("read" | "create" | "update" | "delete")[];
+  project: string;
   owner: string;
   createdBy: string;
   expiresAt?: string;
@@ -2937,6 +3197,7 @@ export interface TokenWithSecret {
   role: "admin" | "operator" | "support" | "viewer" | "reseller";
   kinds: string[];
   verbs: ("read" | "create" | "update" | "delete")[];
+  project: string;
   owner: string;
   createdBy: string;
   expiresAt?: string;
@@ -3037,11 +3298,18 @@ export interface UpdateClusterRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  droppedCapabilities?: string[];
   entrypoint?: string[];
   runAs?: string;
   workingDirectory?: string;
   sharedMemoryBytes?: number;
   ulimits?: string[];
+  init?: boolean;
+  readOnlyRoot?: boolean;
+  tmpfs?: string[];
+  hostname?: string;
+  stopSignal?: string;
+  openStdin?: boolean;
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -3057,9 +3325,17 @@ export interface UpdateClusterRequest {
     outside: number;
     inside: number;
     protocol?: "tcp" | "udp";
+    address?: string;
   }[];
   stateful?: boolean;
   together?: string;
+  protect?: boolean;
+  restartPolicy?: "always" | "onFailure" | "never";
+  files?: {
+    path: string;
+    image: string;
+    entry?: string;
+  }[];
   healthCommand?: string;
   healthCommandIntervalSeconds?: number;
   healthCommandTimeoutSeconds?: number;
@@ -3100,6 +3376,8 @@ export interface UpdateClusterRequest {
   job?: boolean;
   cron?: string;
   runTimeoutSeconds?: number;
+  networkGroups?: string[];
+  internalOnly?: boolean;
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -3229,11 +3507,18 @@ export interface UpdateInstanceRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  droppedCapabilities?: string[];
   entrypoint?: string[];
   runAs?: string;
   workingDirectory?: string;
   sharedMemoryBytes?: number;
   ulimits?: string[];
+  init?: boolean;
+  readOnlyRoot?: boolean;
+  tmpfs?: string[];
+  hostname?: string;
+  stopSignal?: string;
+  openStdin?: boolean;
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -3242,6 +3527,7 @@ export interface UpdateInstanceRequest {
     outside: number;
     inside: number;
     protocol?: "tcp" | "udp";
+    address?: string;
   }[];
   class?: "keep" | "replica" | "singleton";
   disposableDisk?: boolean;
@@ -3271,11 +3557,18 @@ export interface UpdateJobRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  droppedCapabilities?: string[];
   entrypoint?: string[];
   runAs?: string;
   workingDirectory?: string;
   sharedMemoryBytes?: number;
   ulimits?: string[];
+  init?: boolean;
+  readOnlyRoot?: boolean;
+  tmpfs?: string[];
+  hostname?: string;
+  stopSignal?: string;
+  openStdin?: boolean;
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -3288,8 +3581,15 @@ export interface UpdateJobRequest {
     readOnly?: boolean | null;
   }[];
   together?: string;
+  files?: {
+    path: string;
+    image: string;
+    entry?: string;
+  }[];
   cron?: string;
   runTimeoutSeconds?: number;
+  networkGroups?: string[];
+  internalOnly?: boolean;
 }
 
 export interface UpdateKeypairRequest {
@@ -3388,11 +3688,18 @@ export interface UpdateServiceRequest {
   keypair?: string;
   capabilities?: string[];
   maxProcesses?: number;
+  droppedCapabilities?: string[];
   entrypoint?: string[];
   runAs?: string;
   workingDirectory?: string;
   sharedMemoryBytes?: number;
   ulimits?: string[];
+  init?: boolean;
+  readOnlyRoot?: boolean;
+  tmpfs?: string[];
+  hostname?: string;
+  stopSignal?: string;
+  openStdin?: boolean;
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -3408,9 +3715,17 @@ export interface UpdateServiceRequest {
     outside: number;
     inside: number;
     protocol?: "tcp" | "udp";
+    address?: string;
   }[];
   stateful?: boolean;
   together?: string;
+  protect?: boolean;
+  restartPolicy?: "always" | "onFailure" | "never";
+  files?: {
+    path: string;
+    image: string;
+    entry?: string;
+  }[];
   healthCommand?: string;
   healthCommandIntervalSeconds?: number;
   healthCommandTimeoutSeconds?: number;
@@ -3449,6 +3764,8 @@ export interface UpdateServiceRequest {
   releaseCommand?: string;
   releaseTimeoutSeconds?: number;
   runTimeoutSeconds?: number;
+  networkGroups?: string[];
+  internalOnly?: boolean;
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -5388,6 +5705,67 @@ export interface Paths {
   "clouds/{cloud}/inventory": {
     GET: { answer: ProjectInventory };
   };
+  "projects": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: ProjectList;
+    };
+  };
+  "projects/{project}": {
+    GET: { answer: Project };
+    DELETE: {
+      query: { volumes?: boolean; plan?: boolean; destroyData?: boolean };
+      answer: Operation;
+    };
+  };
+  "projects/{project}:deploy": {
+    POST: {
+      query: { destroyData?: boolean };
+      body: DeployProjectRequest;
+      answer: Operation;
+    };
+  };
+  "projects/{project}:plan": {
+    POST: { body: DeployProjectRequest; answer: ProjectPlan };
+  };
+  "projects/{project}:rollback": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RollBackProjectRequest;
+      answer: Operation;
+    };
+  };
+  "projects/{project}/uploads": {
+    POST: { body: ProjectUploadRequest; answer: ProjectUpload };
+  };
+  "projects/{project}/uploads/{upload}/{file}": {
+    PUT: { query: { offset?: number }; body: Blob; answer: ProjectUploadProgress };
+  };
+  "projects/{project}/backups": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BackUpProjectRequest;
+      answer: Operation;
+    };
+    GET: {
+      query: { filter?: string; sort?: string; repository?: string };
+      answer: ProjectBackupList;
+    };
+  };
+  "projects/{project}:restore": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RestoreProjectRequest;
+      answer: Operation;
+    };
+  };
   "loadbalancers": {
     GET: {
       query: {
@@ -5515,6 +5893,11 @@ export interface Requests {
   AddDomainRequest: AddDomainRequest;
   UpdateDomainRequest: UpdateDomainRequest;
   CreateCloudRequest: CreateCloudRequest;
+  DeployProjectRequest: DeployProjectRequest;
+  RollBackProjectRequest: RollBackProjectRequest;
+  ProjectUploadRequest: ProjectUploadRequest;
+  BackUpProjectRequest: BackUpProjectRequest;
+  RestoreProjectRequest: RestoreProjectRequest;
 }
 
 export interface FieldSchema {
@@ -5587,6 +5970,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: 2048,
       description: "The limit on the processes and threads of a container.",
     },
+    "droppedCapabilities": {
+      type: "array",
+      default: [],
+      description: "Linux capabilities that a container loses although it has them by default, such as CHOWN.",
+    },
     "entrypoint": {
       type: "array",
       default: [],
@@ -5611,6 +5999,36 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       default: [],
       description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "init": {
+      type: "boolean",
+      default: false,
+      description: "Whether an init process forwards signals to a container's process and reaps its orphans.",
+    },
+    "readOnlyRoot": {
+      type: "boolean",
+      default: false,
+      description: "Whether a container can write only to its volumes and its tmpfs mounts.",
+    },
+    "tmpfs": {
+      type: "array",
+      default: [],
+      description: "Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.",
+    },
+    "hostname": {
+      type: "string",
+      default: "",
+      description: "A container's own host name; empty for the instance's name.",
+    },
+    "stopSignal": {
+      type: "string",
+      default: "",
+      description: "The signal that asks a container to stop, such as SIGINT; empty for the image's.",
+    },
+    "openStdin": {
+      type: "boolean",
+      default: false,
+      description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
     "command": {
       type: "array",
@@ -5655,6 +6073,22 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       default: "",
       description: "Affinity group: its instances share a worker.",
+    },
+    "protect": {
+      type: "boolean",
+      default: false,
+      description: "Whether its volumes are replicated to another worker, where it starts if its own worker is lost. Like any singleton, it stops while its worker reaches no master.",
+    },
+    "restartPolicy": {
+      type: "string",
+      default: "always",
+      enum: ["always","onFailure","never"],
+      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+    },
+    "files": {
+      type: "array",
+      default: [],
+      description: "Archives that are mounted read-only, or that fill the new volume at their path.",
     },
     "healthCommand": {
       type: "string",
@@ -5892,6 +6326,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: 21600,
       description: "How long a run may take, including the download of its image.",
     },
+    "networkGroups": {
+      type: "array",
+      default: [],
+      description: "It exchanges traffic only with the services and jobs that share one of these groups with it. Whatever names no group is in all groups of the network.",
+    },
+    "internalOnly": {
+      type: "boolean",
+      default: false,
+      description: "Whether it reaches nothing outside its private network.",
+    },
     "aliases": {"type":"array","default":[],"description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
@@ -6057,6 +6501,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 4194304,
       description: "The limit on the processes and threads of a container.",
     },
+    "droppedCapabilities": {
+      type: "array",
+      description: "Linux capabilities that a container loses although it has them by default, such as CHOWN.",
+    },
     "entrypoint": {
       type: "array",
       description: "The program that gets the command as its arguments; empty for the image's.",
@@ -6076,6 +6524,30 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "ulimits": {
       type: "array",
       description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "init": {
+      type: "boolean",
+      description: "Whether an init process forwards signals to a container's process and reaps its orphans.",
+    },
+    "readOnlyRoot": {
+      type: "boolean",
+      description: "Whether a container can write only to its volumes and its tmpfs mounts.",
+    },
+    "tmpfs": {
+      type: "array",
+      description: "Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.",
+    },
+    "hostname": {
+      type: "string",
+      description: "A container's own host name; empty for the instance's name.",
+    },
+    "stopSignal": {
+      type: "string",
+      description: "The signal that asks a container to stop, such as SIGINT; empty for the image's.",
+    },
+    "openStdin": {
+      type: "boolean",
+      description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
     "command": {
       type: "array",
@@ -6111,6 +6583,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
+    "protect": {
+      type: "boolean",
+      description: "Whether its volumes are replicated to another worker, where it starts if its own worker is lost. Like any singleton, it stops while its worker reaches no master.",
+    },
+    "restartPolicy": {
+      type: "string",
+      enum: ["always","onFailure","never"],
+      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+    },
+    "files": {
+      type: "array",
+      description: "Archives that are mounted read-only, or that fill the new volume at their path.",
+    },
     "healthCommand": {
       type: "string",
       description: "A command that exits with 0 while an instance is healthy. If it is empty, a service without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
@@ -6301,6 +6786,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       minimum: 5,
       maximum: 604800,
       description: "How long a run may take, including the download of its image.",
+    },
+    "networkGroups": {
+      type: "array",
+      description: "It exchanges traffic only with the services and jobs that share one of these groups with it. Whatever names no group is in all groups of the network.",
+    },
+    "internalOnly": {
+      type: "boolean",
+      description: "Whether it reaches nothing outside its private network.",
     },
     "aliases": {"type":"array","description":"Further host names in its network."},
     "rollout.mode": {
@@ -7188,6 +7681,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       enum: ["read","create","update","delete"],
       description: "What it may do. Actions such as a reset count as update. Default: all.",
+    },
+    "project": {
+      type: "string",
+      description: "The only project that it can see, deploy, roll back and back up. It need not exist yet.",
     },
     "owner": {
       type: "string",
@@ -8348,6 +8845,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: 2048,
       description: "The limit on the processes and threads of a container.",
     },
+    "droppedCapabilities": {
+      type: "array",
+      default: [],
+      description: "Linux capabilities that a container loses although it has them by default, such as CHOWN.",
+    },
     "entrypoint": {
       type: "array",
       default: [],
@@ -8372,6 +8874,36 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       default: [],
       description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "init": {
+      type: "boolean",
+      default: false,
+      description: "Whether an init process forwards signals to a container's process and reaps its orphans.",
+    },
+    "readOnlyRoot": {
+      type: "boolean",
+      default: false,
+      description: "Whether a container can write only to its volumes and its tmpfs mounts.",
+    },
+    "tmpfs": {
+      type: "array",
+      default: [],
+      description: "Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.",
+    },
+    "hostname": {
+      type: "string",
+      default: "",
+      description: "A container's own host name; empty for the instance's name.",
+    },
+    "stopSignal": {
+      type: "string",
+      default: "",
+      description: "The signal that asks a container to stop, such as SIGINT; empty for the image's.",
+    },
+    "openStdin": {
+      type: "boolean",
+      default: false,
+      description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
     "command": {
       type: "array",
@@ -8515,6 +9047,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 4194304,
       description: "The limit on the processes and threads of a container.",
     },
+    "droppedCapabilities": {
+      type: "array",
+      description: "Linux capabilities that a container loses although it has them by default, such as CHOWN.",
+    },
     "entrypoint": {
       type: "array",
       description: "The program that gets the command as its arguments; empty for the image's.",
@@ -8534,6 +9070,30 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "ulimits": {
       type: "array",
       description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "init": {
+      type: "boolean",
+      description: "Whether an init process forwards signals to a container's process and reaps its orphans.",
+    },
+    "readOnlyRoot": {
+      type: "boolean",
+      description: "Whether a container can write only to its volumes and its tmpfs mounts.",
+    },
+    "tmpfs": {
+      type: "array",
+      description: "Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.",
+    },
+    "hostname": {
+      type: "string",
+      description: "A container's own host name; empty for the instance's name.",
+    },
+    "stopSignal": {
+      type: "string",
+      description: "The signal that asks a container to stop, such as SIGINT; empty for the image's.",
+    },
+    "openStdin": {
+      type: "boolean",
+      description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
     "command": {
       type: "array",
@@ -8943,6 +9503,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 4194304,
       description: "The limit on the processes and threads of a container.",
     },
+    "droppedCapabilities": {
+      type: "array",
+      description: "Linux capabilities that a container loses although it has them by default, such as CHOWN.",
+    },
     "entrypoint": {
       type: "array",
       description: "The program that gets the command as its arguments; empty for the image's.",
@@ -8962,6 +9526,30 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "ulimits": {
       type: "array",
       description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "init": {
+      type: "boolean",
+      description: "Whether an init process forwards signals to a container's process and reaps its orphans.",
+    },
+    "readOnlyRoot": {
+      type: "boolean",
+      description: "Whether a container can write only to its volumes and its tmpfs mounts.",
+    },
+    "tmpfs": {
+      type: "array",
+      description: "Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.",
+    },
+    "hostname": {
+      type: "string",
+      description: "A container's own host name; empty for the instance's name.",
+    },
+    "stopSignal": {
+      type: "string",
+      description: "The signal that asks a container to stop, such as SIGINT; empty for the image's.",
+    },
+    "openStdin": {
+      type: "boolean",
+      description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
     "command": {
       type: "array",
@@ -8997,6 +9585,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
+    "protect": {
+      type: "boolean",
+      description: "Whether its volumes are replicated to another worker, where it starts if its own worker is lost. Like any singleton, it stops while its worker reaches no master.",
+    },
+    "restartPolicy": {
+      type: "string",
+      enum: ["always","onFailure","never"],
+      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+    },
+    "files": {
+      type: "array",
+      description: "Archives that are mounted read-only, or that fill the new volume at their path.",
+    },
     "healthCommand": {
       type: "string",
       description: "A command that exits with 0 while an instance is healthy. If it is empty, a service without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
@@ -9188,6 +9789,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 604800,
       description: "How long a run may take, including the download of its image.",
     },
+    "networkGroups": {
+      type: "array",
+      description: "It exchanges traffic only with the services and jobs that share one of these groups with it. Whatever names no group is in all groups of the network.",
+    },
+    "internalOnly": {
+      type: "boolean",
+      description: "Whether it reaches nothing outside its private network.",
+    },
     "aliases": {"type":"array","description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
@@ -9310,6 +9919,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: 2048,
       description: "The limit on the processes and threads of a container.",
     },
+    "droppedCapabilities": {
+      type: "array",
+      default: [],
+      description: "Linux capabilities that a container loses although it has them by default, such as CHOWN.",
+    },
     "entrypoint": {
       type: "array",
       default: [],
@@ -9334,6 +9948,36 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       default: [],
       description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "init": {
+      type: "boolean",
+      default: false,
+      description: "Whether an init process forwards signals to a container's process and reaps its orphans.",
+    },
+    "readOnlyRoot": {
+      type: "boolean",
+      default: false,
+      description: "Whether a container can write only to its volumes and its tmpfs mounts.",
+    },
+    "tmpfs": {
+      type: "array",
+      default: [],
+      description: "Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.",
+    },
+    "hostname": {
+      type: "string",
+      default: "",
+      description: "A container's own host name; empty for the instance's name.",
+    },
+    "stopSignal": {
+      type: "string",
+      default: "",
+      description: "The signal that asks a container to stop, such as SIGINT; empty for the image's.",
+    },
+    "openStdin": {
+      type: "boolean",
+      default: false,
+      description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
     "command": {
       type: "array",
@@ -9378,6 +10022,22 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       default: "",
       description: "Affinity group: its instances share a worker.",
+    },
+    "protect": {
+      type: "boolean",
+      default: false,
+      description: "Whether its volumes are replicated to another worker, where it starts if its own worker is lost. Like any singleton, it stops while its worker reaches no master.",
+    },
+    "restartPolicy": {
+      type: "string",
+      default: "always",
+      enum: ["always","onFailure","never"],
+      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+    },
+    "files": {
+      type: "array",
+      default: [],
+      description: "Archives that are mounted read-only, or that fill the new volume at their path.",
     },
     "healthCommand": {
       type: "string",
@@ -9605,6 +10265,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: 21600,
       description: "How long a run may take, including the download of its image.",
     },
+    "networkGroups": {
+      type: "array",
+      default: [],
+      description: "It exchanges traffic only with the services and jobs that share one of these groups with it. Whatever names no group is in all groups of the network.",
+    },
+    "internalOnly": {
+      type: "boolean",
+      default: false,
+      description: "Whether it reaches nothing outside its private network.",
+    },
     "aliases": {"type":"array","default":[],"description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
@@ -9713,6 +10383,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 4194304,
       description: "The limit on the processes and threads of a container.",
     },
+    "droppedCapabilities": {
+      type: "array",
+      description: "Linux capabilities that a container loses although it has them by default, such as CHOWN.",
+    },
     "entrypoint": {
       type: "array",
       description: "The program that gets the command as its arguments; empty for the image's.",
@@ -9732,6 +10406,30 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "ulimits": {
       type: "array",
       description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "init": {
+      type: "boolean",
+      description: "Whether an init process forwards signals to a container's process and reaps its orphans.",
+    },
+    "readOnlyRoot": {
+      type: "boolean",
+      description: "Whether a container can write only to its volumes and its tmpfs mounts.",
+    },
+    "tmpfs": {
+      type: "array",
+      description: "Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.",
+    },
+    "hostname": {
+      type: "string",
+      description: "A container's own host name; empty for the instance's name.",
+    },
+    "stopSignal": {
+      type: "string",
+      description: "The signal that asks a container to stop, such as SIGINT; empty for the image's.",
+    },
+    "openStdin": {
+      type: "boolean",
+      description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
     "command": {
       type: "array",
@@ -9767,6 +10465,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
+    "protect": {
+      type: "boolean",
+      description: "Whether its volumes are replicated to another worker, where it starts if its own worker is lost. Like any singleton, it stops while its worker reaches no master.",
+    },
+    "restartPolicy": {
+      type: "string",
+      enum: ["always","onFailure","never"],
+      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+    },
+    "files": {
+      type: "array",
+      description: "Archives that are mounted read-only, or that fill the new volume at their path.",
+    },
     "healthCommand": {
       type: "string",
       description: "A command that exits with 0 while an instance is healthy. If it is empty, a service without a port uses the HEALTHCHECK of a pulled image; 'none' turns that off.",
@@ -9950,6 +10661,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 604800,
       description: "How long a run may take, including the download of its image.",
     },
+    "networkGroups": {
+      type: "array",
+      description: "It exchanges traffic only with the services and jobs that share one of these groups with it. Whatever names no group is in all groups of the network.",
+    },
+    "internalOnly": {
+      type: "boolean",
+      description: "Whether it reaches nothing outside its private network.",
+    },
     "aliases": {"type":"array","description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
@@ -10083,6 +10802,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: 2048,
       description: "The limit on the processes and threads of a container.",
     },
+    "droppedCapabilities": {
+      type: "array",
+      default: [],
+      description: "Linux capabilities that a container loses although it has them by default, such as CHOWN.",
+    },
     "entrypoint": {
       type: "array",
       default: [],
@@ -10107,6 +10831,36 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       default: [],
       description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "init": {
+      type: "boolean",
+      default: false,
+      description: "Whether an init process forwards signals to a container's process and reaps its orphans.",
+    },
+    "readOnlyRoot": {
+      type: "boolean",
+      default: false,
+      description: "Whether a container can write only to its volumes and its tmpfs mounts.",
+    },
+    "tmpfs": {
+      type: "array",
+      default: [],
+      description: "Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.",
+    },
+    "hostname": {
+      type: "string",
+      default: "",
+      description: "A container's own host name; empty for the instance's name.",
+    },
+    "stopSignal": {
+      type: "string",
+      default: "",
+      description: "The signal that asks a container to stop, such as SIGINT; empty for the image's.",
+    },
+    "openStdin": {
+      type: "boolean",
+      default: false,
+      description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
     "command": {
       type: "array",
@@ -10142,6 +10896,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: "",
       description: "Affinity group: its instances share a worker.",
     },
+    "files": {
+      type: "array",
+      default: [],
+      description: "Archives that are mounted read-only, or that fill the new volume at their path.",
+    },
     "cron": {
       type: "string",
       default: "",
@@ -10153,6 +10912,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 604800,
       default: 21600,
       description: "How long a run may take, including the download of its image.",
+    },
+    "networkGroups": {
+      type: "array",
+      default: [],
+      description: "It exchanges traffic only with the services and jobs that share one of these groups with it. Whatever names no group is in all groups of the network.",
+    },
+    "internalOnly": {
+      type: "boolean",
+      default: false,
+      description: "Whether it reaches nothing outside its private network.",
     },
   },
   UpdateJobRequest: {
@@ -10200,6 +10969,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 4194304,
       description: "The limit on the processes and threads of a container.",
     },
+    "droppedCapabilities": {
+      type: "array",
+      description: "Linux capabilities that a container loses although it has them by default, such as CHOWN.",
+    },
     "entrypoint": {
       type: "array",
       description: "The program that gets the command as its arguments; empty for the image's.",
@@ -10219,6 +10992,30 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "ulimits": {
       type: "array",
       description: "Limits on nofile, nproc, memlock or stack, such as nofile=1024:4096. -1 stands for no limit.",
+    },
+    "init": {
+      type: "boolean",
+      description: "Whether an init process forwards signals to a container's process and reaps its orphans.",
+    },
+    "readOnlyRoot": {
+      type: "boolean",
+      description: "Whether a container can write only to its volumes and its tmpfs mounts.",
+    },
+    "tmpfs": {
+      type: "array",
+      description: "Directories in a container's memory, each with optional mount options, such as /tmp:size=64m,mode=1777.",
+    },
+    "hostname": {
+      type: "string",
+      description: "A container's own host name; empty for the instance's name.",
+    },
+    "stopSignal": {
+      type: "string",
+      description: "The signal that asks a container to stop, such as SIGINT; empty for the image's.",
+    },
+    "openStdin": {
+      type: "boolean",
+      description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
     "command": {
       type: "array",
@@ -10246,6 +11043,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       description: "The volumes to mount. They make a service stateful.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
+    "files": {
+      type: "array",
+      description: "Archives that are mounted read-only, or that fill the new volume at their path.",
+    },
     "cron": {
       type: "string",
       description: "When the command runs, such as '30 2 * * *', in the cluster's time zone; empty for never. Only a job has a schedule.",
@@ -10255,6 +11056,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       minimum: 5,
       maximum: 604800,
       description: "How long a run may take, including the download of its image.",
+    },
+    "networkGroups": {
+      type: "array",
+      description: "It exchanges traffic only with the services and jobs that share one of these groups with it. Whatever names no group is in all groups of the network.",
+    },
+    "internalOnly": {
+      type: "boolean",
+      description: "Whether it reaches nothing outside its private network.",
     },
   },
   AddDomainRequest: {
@@ -10342,5 +11151,49 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       description: "CA certificates in PEM format, if the cloud uses a private CA.",
     },
+  },
+  DeployProjectRequest: {
+    "definition.services": {
+      type: "array",
+      required: true,
+      description: "Its services and jobs, at most 100.",
+    },
+    "definition.volumes": {"type":"array","description":"The volumes that they mount."},
+    "compose": {"type":"string","description":"A Compose file that needs no other files."},
+    "variables": {"type":"string","description":"The text of that file's .env."},
+    "source": {
+      type: "string",
+      required: true,
+      description: "Where the files are, such as a host and a directory. A deploy from another source than the last one needs a confirmation.",
+    },
+  },
+  RollBackProjectRequest: {
+    "version": {
+      type: "integer",
+      description: "A kept version. Default: the one before the current version.",
+    },
+  },
+  ProjectUploadRequest: {
+    "digest": {
+      type: "string",
+      required: true,
+      description: "SHA-256 of a tar archive, or of an image's configuration, in hexadecimal.",
+    },
+    "bytes": {"type":"integer","required":true,"description":"The size of that file."},
+    "service": {
+      type: "string",
+      description: "The service that an image was built for; absent for an archive.",
+    },
+    "layers": {"type":"array","description":"The uncompressed layers of an image, lowest first."},
+  },
+  BackUpProjectRequest: {
+    "repository": {"type":"string","description":"Default: the only one."},
+  },
+  RestoreProjectRequest: {
+    "backup": {
+      type: "string",
+      description: "A backup's id, or a project's name for its newest backup. Default: the name in the path.",
+    },
+    "repository": {"type":"string","description":"Default: the only one."},
   },
 };
