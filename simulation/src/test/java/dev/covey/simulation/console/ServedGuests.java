@@ -4,6 +4,8 @@ import dev.covey.master.cluster.compromise.CompromisedNodeJob;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.elastic.clusters.DeployJob;
 import dev.covey.master.elastic.clusters.RolloutJob;
+import dev.covey.master.elastic.projects.ProjectDeleteJob;
+import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.guests.backups.RepositoryJob;
@@ -102,6 +104,8 @@ final class ServedGuests implements AutoCloseable {
                 new MigrationJob(broker, commands, clock, pause),
                 rollout,
                 new DeployJob(pull, rollout, commands, ScriptCommandParser.SEALS),
+                new ProjectDeployJob(pull, rollout, commands, images.images(), ScriptCommandParser.SEALS),
+                new ProjectDeleteJob(commands, pause, ScriptCommandParser.SEALS),
                 new FailingOrder()));
         Stream.of(VolumeAction.values()).forEach(action -> jobs.add(new VolumeJob(action, broker, commands)));
         jobs.addAll(InstanceCopyJob.all(images, ScriptCommandParser.SEALS, tasks));
