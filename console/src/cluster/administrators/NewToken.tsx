@@ -56,6 +56,12 @@ export function NewToken({ onClose }: Closes) {
         />
         <form.Text name="expiresAt" label="Last day" as={endOfDay()} type="date" optional />
       </FieldRow>
+      <form.Text
+        name="project"
+        label="Project"
+        optional
+        hint="Limits the token to the project with this name, which need not exist yet."
+      />
       <form.Text name="kinds" label="Kinds" optional placeholder="users, routes" help />
       <form.Checks name="verbs" label="Verbs" all="All that its role allows" />
     </FormDialog>

@@ -33,6 +33,7 @@ export const { List: Tokens, Item } = kindPages<Token>({
   ],
 });
 
-function limitsOf({ verbs, kinds }: Token): string {
-  return [verbs.join(", "), kinds.join(", ")].filter(Boolean).join(": ") || "–";
+function limitsOf({ verbs, kinds, project }: Token): string {
+  const scope = [verbs.join(", "), kinds.join(", ")].filter(Boolean).join(": ");
+  return [project && `Project ${project}`, scope].filter(Boolean).join("; ") || "–";
 }
