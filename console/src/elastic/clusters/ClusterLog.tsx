@@ -22,7 +22,8 @@ function mostStreams(): number {
 /** An instance or a load balancer, and the URL of its log. */
 type Source = Pick<Member, "id" | "name" | "leaving"> & { state: string; url: string };
 
-function sourcesOf({ elastic }: ElasticCluster): Source[] {
+/** `prefix` tells the load balancers of several services apart. */
+export function sourcesOf({ elastic }: ElasticCluster, prefix = ""): Source[] {
   const instances = elastic.instances.toSorted(byName).map((member) => ({
     ...member,
     url: urlOf(apiPath("instances/{instance}/log", member.id), { follow: true }),
@@ -31,7 +32,7 @@ function sourcesOf({ elastic }: ElasticCluster): Source[] {
     .filter(({ serves }) => elastic.accessLog && serves)
     .map(({ id, nodeName }) => ({
       id,
-      name: `access@${nodeName}`,
+      name: `${prefix}access@${nodeName}`,
       state: "Running",
       leaving: false,
       url: urlOf(apiPath("loadbalancers/{loadBalancer}/log", id), { follow: true }),
@@ -41,18 +42,21 @@ function sourcesOf({ elastic }: ElasticCluster): Source[] {
 
 /** Follows the logs of an elastic cluster's instances, also of those that start later. */
 export function ClusterLog({ cluster }: { cluster: ElasticCluster }) {
-  const { cloud } = cluster.elastic;
-  const instances = sourcesOf(cluster);
+  return cluster.elastic.cloud === "" ? (
+    <MergedLogs sources={sourcesOf(cluster)} command="covey cluster logs -f" />
+  ) : (
+    <Empty title="No logs of cloud servers">
+      Covey reads the logs of instances on its workers only.
+    </Empty>
+  );
+}
+
+/** Shows several logs as one. `command` follows all of them if a browser cannot. */
+export function MergedLogs(props: { sources: readonly Source[]; command: string }) {
+  const instances = props.sources;
   const [chosen, choose] = useParam("instance", { replace: true });
   const [search, setSearch] = useParam("q", { replace: true });
   const [lines, setLines] = useState<readonly LogLine[]>([]);
-  if (cloud !== "") {
-    return (
-      <Empty title="No logs of cloud servers">
-        Covey reads the logs of instances on its workers only.
-      </Empty>
-    );
-  }
   const only = instances.find(({ name }) => name === chosen)?.name ?? "";
   const wanted = instances.filter(
     ({ name, state }) => state !== "Pending" && (only === "" || name === only),
@@ -80,7 +84,7 @@ export function ClusterLog({ cluster }: { cluster: ElasticCluster }) {
       {followed.length < wanted.length ? (
         <Notice tone="info">
           This page follows {followed.length} of {wanted.length} logs. Choose another one above, or
-          run <code>covey cluster logs -f</code> for all.
+          run <code>{props.command}</code> for all.
         </Notice>
       ) : null}
       {followed.map((member) => (
