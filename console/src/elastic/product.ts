@@ -1,5 +1,5 @@
-import { AppWindow, Boxes, CalendarClock } from "lucide-react";
-import { SELF, linked } from "~/platform/api/paths";
+import { AppWindow, Boxes, CalendarClock, Layers } from "lucide-react";
+import { PROJECTS_PAGE, SELF, linked } from "~/platform/api/paths";
 import { type Section, about, dialog, page } from "~/platform/navigation/product";
 
 const PAGES = {
@@ -8,12 +8,18 @@ const PAGES = {
 };
 
 const WORKLOADS: Section[] = [
+  {
+    to: PROJECTS_PAGE,
+    nav: { label: "Projects", icon: Layers },
+    List: page(() => import("./projects/ProjectsPage")),
+    Item: page(() => import("./projects/ProjectPage")),
+  },
   { to: "/services", nav: { label: "Services", icon: AppWindow }, ...PAGES },
   { to: "/jobs", nav: { label: "Jobs", icon: CalendarClock }, ...PAGES },
   { to: "/elastic", nav: { label: "Elastic clusters", icon: Boxes }, ...PAGES },
 ];
 
-/** The pages of services, jobs and elastic clusters. */
+/** The pages of projects, services, jobs and elastic clusters. */
 export const sections: Section[] = [
   // A linked cluster's elastic clusters are managed in its own console.
   ...(linked === undefined ? WORKLOADS : []),
@@ -24,6 +30,10 @@ export const sections: Section[] = [
 
 /** The dialogs that a URL can name. */
 export const dialogs = {
+  "deploy-project": dialog(() => import("./projects/DeployProject")),
+  "restore-project": dialog(() => import("./projects/RestoreProject")),
+  "backup-project": about("projects", () => import("./projects/BackUpProject")),
+  "delete-project": about("projects", () => import("./projects/DeleteProject")),
   "new-elastic": dialog(() => import("./clusters/NewElastic")),
   "new-service": dialog(() => import("./clusters/NewService")),
   "new-job": dialog(() => import("./clusters/NewJob")),

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQueries, useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { call } from "~/platform/api/client";
-import { SELF, apiPath, linked, pagesOf } from "~/platform/api/paths";
+import { PROJECTS_PAGE, SELF, apiPath, linked, pagesOf } from "~/platform/api/paths";
 import { useItems } from "~/platform/live/hooks";
 import { SECTIONS } from "~/app/products";
 import { useSettled } from "~/platform/util/useSettled";
@@ -93,6 +93,7 @@ function useStreamedHits(): Hit[] {
   const nodes = useItems("nodes").items;
   const inbounds = useItems("inbounds").items;
   const routes = useItems("routes").items;
+  const projects = useItems("projects").items;
   const instances = useItems("instances").items;
   const volumes = useItems("volumes").items;
   const domains = useItems("domains").items;
@@ -109,6 +110,7 @@ function useStreamedHits(): Hit[] {
         detail: `${i.nodeName}:${i.port}`,
       })),
       ...hitsOf("Route", routes, (r) => ({ to: `${SELF}?inspect=route/${r.id}` })),
+      ...hitsOf("Project", projects, (p) => ({ to: `${PROJECTS_PAGE}/${p.id}` })),
       ...hitsOf(
         "Cluster",
         clusters.filter((c) => !c.self && linked === undefined),
@@ -135,7 +137,7 @@ function useStreamedHits(): Hit[] {
       ...hitsOf("Image", images, (i) => ({ to: `${SELF}/images/${i.id}` })),
       ...hitsOf("Flavor", flavors, (f) => ({ to: `${SELF}/flavors/${f.id}` })),
     ],
-    [clusters, nodes, inbounds, routes, instances, volumes, domains, images, flavors],
+    [clusters, nodes, inbounds, routes, projects, instances, volumes, domains, images, flavors],
   );
 }
 

@@ -50,3 +50,5 @@ export function withQuery(path: string, query: unknown): string {
 }
 
 export const ELASTIC_PAGE = "/elastic";
+
+export const PROJECTS_PAGE = "/projects";

@@ -1,11 +1,14 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { observe } from "~/platform/api/client";
-import { apiPath, urlOf } from "~/platform/api/paths";
+import { apiPath, linked, urlOf } from "~/platform/api/paths";
 import { type Live, LiveContext } from "./hooks";
 import { KIND_NAMES, type KindName, LiveStore } from "./store";
 import { type Stream, type StreamState, openStream } from "./stream";
 
-const GROUP = KIND_NAMES.filter((kind) => kind !== "users");
+/** A linked cluster has no pages for projects here, and may be too old to know that kind. */
+const GROUP = KIND_NAMES.filter(
+  (kind) => kind !== "users" && (kind !== "projects" || linked === undefined),
+);
 
 /** Opens the event stream that all pages share. Users have a separate stream. */
 export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }) {

@@ -1,4 +1,11 @@
-import type { Cluster, Domain, JoinString, Node, NodeMetrics } from "~/platform/api/types/cluster";
+import type {
+  Cluster,
+  Domain,
+  JoinString,
+  Node,
+  NodeMetrics,
+  Project,
+} from "~/platform/api/types/cluster";
 import type { Flavor, Image, Instance, Pool, Volume } from "~/platform/api/types/instance";
 import type { Exit, Inbound, Route, SplitList, User } from "~/platform/api/types/vpn";
 import type { Event, Operation } from "~/platform/api/types/work";
@@ -20,6 +27,7 @@ export interface Kinds {
   flavors: Flavor;
   instances: Instance;
   domains: Domain;
+  projects: Project;
   volumes: Volume;
   pools: Pool;
   operations: Operation;
@@ -42,6 +50,7 @@ export const KIND_NAMES: readonly KindName[] = [
   "flavors",
   "instances",
   "domains",
+  "projects",
   "volumes",
   "pools",
   "operations",

@@ -21,6 +21,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
     "cluster rollout",
     "cluster scale",
   ),
+  ...at("Projects", "/projects", "project"),
   ...at("Services", "/services", "service"),
   ...at("Jobs", "/jobs", "job"),
   ...at("Inbounds", `${MAP}/inbounds`, "inbound"),

@@ -8,6 +8,13 @@ export const CLUSTER_DELETE = "cluster-delete";
 export const CLUSTER_ROLLOUTS: readonly string[] = ["cluster-rollout", "cluster-deploy"];
 export const MASTER_SWAPS: readonly string[] = ["master-swap", "master-stand-in"];
 
+const PROJECT_VERBS: Readonly<Record<string, string>> = {
+  "project-deploy": "Deploy",
+  "project-backup": "Back up",
+  "project-restore": "Restore",
+  "project-delete": "Delete",
+};
+
 export function hasEnded(operation: Pick<Operation, "status">): boolean {
   return ["Succeeded", "Failed", "Cancelled"].includes(operation.status.state);
 }
@@ -28,6 +35,10 @@ export function operationTitle(
   }
   if (type === "cluster-shutdown") {
     return "Shut the cluster down";
+  }
+  const verb = PROJECT_VERBS[type];
+  if (verb !== undefined) {
+    return `${verb} project ${subject}`;
   }
   if (type === MIGRATION) {
     return `Migrate ${subject}`;

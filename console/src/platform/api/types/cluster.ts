@@ -5,6 +5,8 @@ export type {
   Elastic,
   ElasticMetrics,
   Domain,
+  Project,
+  ProjectPlan,
   Time,
   Node,
   NodeHistory,
