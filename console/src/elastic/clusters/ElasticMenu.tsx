@@ -13,12 +13,13 @@ import { useDialog } from "~/platform/navigation/useDialog";
 import { useWriteReason } from "~/platform/session/useWriteReason";
 import { IconButton } from "~/platform/ui/IconButton";
 import { Menu, MenuItem } from "~/platform/ui/Menu";
-import { type ElasticCluster, whyNoDomains } from "./elastic";
+import { type ElasticCluster, whyNoDomains, whyNoNewVersion } from "./elastic";
 
 export function ElasticMenu(props: { cluster: ElasticCluster }) {
   const { id, name, elastic } = props.cluster;
   const { show } = useDialog();
   const reason = useWriteReason("guests");
+  const fixed = reason ?? whyNoNewVersion(elastic);
   const abroad = elastic.cloud === "" ? undefined : "Configure this on the cloud's load balancer.";
   const hidden = whyNoDomains(elastic);
   return (
@@ -35,7 +36,7 @@ export function ElasticMenu(props: { cluster: ElasticCluster }) {
       <MenuItem
         icon={<Terminal size={14} />}
         reason={
-          reason ??
+          fixed ??
           (elastic.cloud === "" && elastic.vpnRoute === ""
             ? undefined
             : "Only an application on your workers has these settings.")
@@ -64,21 +65,21 @@ export function ElasticMenu(props: { cluster: ElasticCluster }) {
       </MenuItem>
       <MenuItem
         icon={<KeyRound size={14} />}
-        reason={reason}
+        reason={fixed}
         onSelect={() => show("access-elastic", id)}
       >
         Network and keys…
       </MenuItem>
       <MenuItem
         icon={<RefreshCw size={14} />}
-        reason={reason}
+        reason={fixed}
         onSelect={() => show("rollout-cluster", id)}
       >
         New image…
       </MenuItem>
       <MenuItem
         icon={<Camera size={14} />}
-        reason={reason}
+        reason={fixed}
         onSelect={() => show("snapshot-elastic", id)}
       >
         Update from a snapshot…

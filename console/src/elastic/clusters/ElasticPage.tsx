@@ -1,6 +1,7 @@
 import { RefreshCw, Scaling } from "lucide-react";
 import { useState } from "react";
-import { Navigate, useParams } from "react-router";
+import { Link, Navigate, useParams } from "react-router";
+import { PROJECTS_PAGE } from "~/platform/api/paths";
 import { Advice } from "~/platform/navigation/Advice";
 import { useDialog } from "~/platform/navigation/useDialog";
 import { useWriteReason } from "~/platform/session/useWriteReason";
@@ -14,7 +15,14 @@ import { State } from "~/platform/ui/State";
 import { useParam } from "~/platform/util/useParam";
 import { ClusterLog } from "./ClusterLog";
 import { DomainList } from "~/elastic/domains/DomainList";
-import { type ElasticCluster, hasOutdated, isElastic, placeOf, whyNoDomains } from "./elastic";
+import {
+  type ElasticCluster,
+  hasOutdated,
+  isElastic,
+  placeOf,
+  whyNoDomains,
+  whyNoNewVersion,
+} from "./elastic";
 import { sentence } from "~/platform/util/words";
 import styles from "./Elastic.module.css";
 import { ElasticAccess } from "./ElasticAccess";
@@ -89,7 +97,7 @@ function Details({ cluster }: { cluster: ElasticCluster }) {
           </Button>
           <Button
             icon={<RefreshCw size={15} />}
-            reason={reason}
+            reason={reason ?? whyNoNewVersion(elastic)}
             onClick={() => show("rollout-cluster", id)}
           >
             Update
@@ -98,6 +106,15 @@ function Details({ cluster }: { cluster: ElasticCluster }) {
         </>
       }
     >
+      {elastic.project === "" ? null : (
+        <Notice tone="info">
+          This {elastic.application} belongs to project{" "}
+          <Link className="underlined" to={`${PROJECTS_PAGE}/${elastic.project}`}>
+            {elastic.project}
+          </Link>
+          . The project's next deploy replaces the settings that you change here.
+        </Notice>
+      )}
       {status.why && !(status.state === "Active" && hasOutdated(elastic)) ? (
         <Notice tone={status.state === "Degraded" ? "warn" : "info"}>
           <Advice text={status.why} />

@@ -9,12 +9,12 @@ import { Button } from "~/platform/ui/Button";
 import { State } from "~/platform/ui/State";
 import { Head, TableFrame, tableStyles as t } from "~/platform/ui/Table";
 import { exact } from "~/platform/util/time";
-import type { ElasticCluster } from "./elastic";
+import { type ElasticCluster, whyNoNewVersion } from "./elastic";
 
 /** Lists a cluster's kept versions, and offers to roll back to those that were healthy. */
 export function VersionList({ cluster }: { cluster: ElasticCluster }) {
   const [chosen, choose] = useState<number>();
-  const reason = useWriteReason("guests");
+  const reason = useWriteReason("guests") ?? whyNoNewVersion(cluster.elastic);
   return (
     <>
       <TableFrame label={`Versions of ${cluster.name}`}>

@@ -32,6 +32,11 @@ export function whyNoDomains({ vpnRoute, port }: Elastic): string | undefined {
   return port === 0 ? "Only a service with a port has domains." : undefined;
 }
 
+/** Why the API refuses a new version: only a deploy of its project makes one. */
+export function whyNoNewVersion({ project }: Elastic): string | undefined {
+  return project === "" ? undefined : `Deploy or roll back project ${project} to change this.`;
+}
+
 /** Whether instances of an earlier version are still in service. */
 export function hasOutdated({ instances }: Elastic): boolean {
   return instances.some(({ current, leaving }) => !current && !leaving);
