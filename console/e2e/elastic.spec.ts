@@ -14,6 +14,7 @@ const HISTORY = [
 
 const PAGES = [
   "/",
+  "/projects",
   "/services",
   "/jobs",
   "/elastic",
@@ -70,6 +71,25 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   );
   await page.getByRole("button", { name: "Delete service" }).click();
   await expect(web).toHaveCount(0);
+});
+
+test("a pasted Compose file becomes a project", async ({ page, enter, cluster }) => {
+  await new Guests(cluster).trustWorkers();
+  await enter("/projects?dialog=deploy-project");
+  await page.getByLabel("Project name").fill("wiki");
+  await page
+    .getByRole("textbox", { name: "Compose file" })
+    .fill("services:\n  app: { image: web, restart: always }");
+  await page.getByRole("button", { name: "Show plan" }).click();
+  await expect(page.getByRole("region", { name: "Plan" })).toBeFocused();
+  await checkThemes(page, "a project's plan");
+  await page.getByRole("button", { name: "Deploy", exact: true }).click();
+  await expect(dialogOf(page)).toContainText("Deploy project wiki");
+  await cluster.advance(30_000);
+  await page.getByRole("button", { name: "Done" }).click();
+  await page.getByRole("link", { name: "wiki" }).click();
+  await expect(page.getByRole("table", { name: "Services of wiki" })).toContainText("1 of 1");
+  await checkThemes(page, "a project");
 });
 
 test("an elastic cluster's chart explains its scaling decisions", async ({
