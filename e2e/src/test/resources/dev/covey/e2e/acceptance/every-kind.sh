@@ -44,3 +44,11 @@ covey backup repository add local --to /root/guests --on one --passphrase-file p
 
 covey cluster create shop --image busybox --flavor tiny --min 1 --max 1 --port 8001 \
     --instance-port 80 --health-path /busybox -- httpd -f -p 80 -h /bin
+
+if covey project list >/dev/null 2>&1; then
+    mkdir -p wiki/pages && cp web.tar wiki/ && echo welcome >wiki/pages/index.html
+    printf '%s\n' 'FROM scratch' 'ADD web.tar /' >wiki/Dockerfile
+    echo 'services: {web: {build: ., cpus: 0.1, command: httpd -f -h /www, volumes: ["./pages:/www:ro"]}}' \
+        >wiki/compose.yaml
+    covey project deploy -f wiki
+fi

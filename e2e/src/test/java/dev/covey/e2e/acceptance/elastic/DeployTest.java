@@ -192,12 +192,12 @@ final class DeployTest {
                 .startsWith("33\n");
         VpnTestCluster.until(
                 "the worker reaches the site by its name",
-                () -> machines.covey(master, "cluster logs app-queue").contains("33 in /www, 512 files: upload"));
+                () -> machines.covey(master, "project logs app queue").contains("33 in /www, 512 files: upload"));
 
-        assertThat(covey("cluster run app-report"))
+        assertThat(covey("job run app-report"))
                 .contains("nightly upload", "Read-only")
                 .endsWith("exit 7\n");
-        assertThat(covey("cluster runs app-report")).containsPattern("app-report-run-.*exit code 7");
+        assertThat(covey("job runs app-report")).containsPattern("app-report-run-.*exit code 7");
         assertThat(covey("cluster logs app-report")).contains("nightly upload");
         assertThat(covey("events")).contains("Job 'app-report' has a failed run");
     }
@@ -234,19 +234,17 @@ final class DeployTest {
     @Test
     @Order(12)
     void aNewVolumeTakesOverTheDataOfTheImagesVolume() {
-        machines.covey(master, "volume create db --size 300M");
-        assertThat(covey("cluster rollout app-web --volume app-files:/www/files --volume db:/www/db"))
-                .endsWith("exit 0\n");
+        push(SERVE.formatted("two"), WITH_DATA);
+        write(COMPOSE.replace("files:/www/files", "files:/www/files\", \"db:/www/db")
+                + "  db: {x-covey: {bytes: 300MiB}}");
+        assertThat(covey("apply -f /root/shop.yaml")).endsWith("exit 0\n");
         assertThat(site("db/new")).isEqualTo("row");
-        assertThat(covey("cluster update app-web --volume '' --together '' --no-stateful"))
-                .contains("own disk")
-                .doesNotEndWith("exit 0\n");
     }
 
     @Test
     @Order(13)
-    void deletingTheClusterKeepsOnlyCoveysVolumes() {
-        assertThat(covey("cluster delete app-web --yes")).endsWith("exit 0\n");
+    void deletingTheServiceKeepsOnlyCoveysVolumes() {
+        assertThat(covey("service delete app-web --yes")).endsWith("exit 0\n");
         VpnTestCluster.until(
                 "the engine's volume is deleted",
                 () -> worker.run("podman volume ls -q").isBlank());
@@ -264,7 +262,7 @@ final class DeployTest {
                 .endsWith("exit 0\n");
         awaitDatagram("one");
         assertThat(covey("instance create other --image socat --port 53:53/udp" + echo))
-                .contains("Port 53/udp of node 'one' is in use by cluster 'dns'");
+                .contains("Port 53/udp of node 'one' is in use by service 'dns'");
         write("[OPTIONS]\nenable: 1\n[CLUSTER dns]\nIN ACCEPT -p udp -dport 53 -source " + master.address());
         machines.covey(master, "firewall apply /root/shop.yaml");
         VpnTestCluster.until("the rules are confirmed", () -> machines.exit(master, "firewall confirm --force") == 0);

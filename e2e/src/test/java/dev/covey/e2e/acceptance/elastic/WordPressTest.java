@@ -112,7 +112,7 @@ final class WordPressTest {
         publish("second");
         push("bad", "CMD [\"apache2\", \"-DFOREGROUND\", \"-c\", \"NoSuchDirective\"]");
         assertThat(shell("covey apply -f compose.yaml"))
-                .contains("Invalid command 'NoSuchDirective'", "The previous version is healthy.", "rolled back")
+                .contains("Invalid command 'NoSuchDirective'", "The project was rolled back to version 2")
                 .endsWith("exit 1\n");
 
         assertThat(release()).isEqualTo("two");
