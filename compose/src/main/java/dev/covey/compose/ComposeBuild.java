@@ -47,7 +47,7 @@ public record ComposeBuild(
         String dockerfile = build.get("dockerfile").text();
         String where = context.text();
         if (!where.matches("(https?://|git@).*")) {
-            Path directory = (context.isSet() ? context : build)
+            Path directory = (context.isSet() ? context : service)
                     .path(where)
                     .orElse(build.scope().directory());
             Optional<Path> file = build.attempt(() -> directory

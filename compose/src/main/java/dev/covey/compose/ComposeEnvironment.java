@@ -12,6 +12,8 @@ final class ComposeEnvironment {
     /** Returns the variables of {@code env_file} and {@code environment}, by name. */
     static Map<String, String> of(ComposeValue service, ComposeProject project) {
         Map<String, String> all = new TreeMap<>();
+        // As in Docker, a file can refer to the variables of 'environment'.
+        Map<String, String> own = assignments(service.get("environment"), new TreeMap<>());
         for (ComposeValue entry : service.get("env_file").items()) {
             boolean optional = entry.isMapping()
                     && entry.allowing("path", "required").get("required").text().equals("false");
@@ -19,9 +21,9 @@ final class ComposeEnvironment {
                     .filter(file -> !optional || project.source().typeOf(file) != ComposeSource.PathType.MISSING)
                     .flatMap(file -> entry.attempt(() -> entry.scope()
                             .variables()
-                            .withDefaults(all)
-                            .parse(file, project.text(file, ComposeVariables.MAX_LENGTH))))
-                    .ifPresent(all::putAll);
+                            .withDefaults(own)
+                            .parse(file, project.text(file, ComposeVariables.MAX_LENGTH), all)))
+                    .ifPresent(found -> found.forEach((name, value) -> all.put(name, project.counted(value))));
         }
         return assignments(service.get("environment"), all);
     }

@@ -49,7 +49,7 @@ record ComposeExtension(ComposeProject project) {
             Optional<String> text =
                     value.scope().variables().get(value.get("fromEnv").text());
             value.require(!text.orElse("").isEmpty(), "names a variable without a value.");
-            return text.map(project::hidden);
+            return text.map(project::counted).map(project::hidden);
         }
         return value.names().equals(List.of("fromFile"))
                 ? value.path(value.get("fromFile").text())

@@ -38,18 +38,35 @@ final class ComposeLoader {
 
     /** Returns the text of a file, or throws. */
     String text(Path file, int maxBytes) {
-        return source.text(file, maxBytes)
+        return counted(source.text(file, maxBytes)
                 .orElseThrow(() -> new ComposeException("'%s' is not a text file of at most %d KiB."
-                        .formatted(directory.relativize(file), maxBytes >> 10)));
+                        .formatted(directory.relativize(file), maxBytes >> 10))));
+    }
+
+    /** Returns a text that becomes part of the project, or throws if the project is too large with it. */
+    String counted(String text) {
+        yaml.count(text);
+        return text;
     }
 
     /** Returns one document for files of which each overrides those before it. */
     ComposeValue load(List<Path> paths, FileScope scope, int depth) {
-        return paths.stream()
+        List<ComposeValue> documents = paths.stream()
                 .flatMap(path -> read(path, scope, depth).stream())
-                .map(document -> resolved(document, depth))
-                .reduce(ComposeMerge::merge)
-                .orElseThrow(() -> new ComposeException("The Compose file is empty."));
+                .toList();
+        if (documents.isEmpty()) {
+            throw new ComposeException("The Compose file is empty.");
+        }
+        // Each document is merged only once, because a merge uses up its !reset tags.
+        ComposeValue all = documents.getFirst().with(new Entries(Map.of()));
+        for (ComposeValue document : documents) {
+            for (ComposeValue include : document.get("include").items()) {
+                Optional<ComposeValue> included = include.attempt(() -> included(include, depth + 1));
+                all = included.isPresent() ? ComposeMerge.merge(all, included.get()) : all;
+            }
+            all = ComposeMerge.merge(all, resolved(document, depth));
+        }
+        return all;
     }
 
     private List<ComposeValue> read(Path file, FileScope scope, int depth) {
@@ -90,12 +107,7 @@ final class ComposeLoader {
         Map<String, ComposeValue> entries = new LinkedHashMap<>(document.entries());
         entries.put("services", document.get("services").with(new Entries(services)));
         entries.remove("include");
-        ComposeValue all = document.with(new Entries(Map.of()));
-        for (ComposeValue include : document.get("include").items()) {
-            Optional<ComposeValue> included = include.attempt(() -> included(include, depth + 1));
-            all = included.isPresent() ? ComposeMerge.merge(all, included.get()) : all;
-        }
-        return ComposeMerge.merge(all, document.with(new Entries(entries)));
+        return document.with(new Entries(entries));
     }
 
     /** An included file has its own directory, and its own {@code .env} for the variables that are not set. */
@@ -153,7 +165,9 @@ final class ComposeLoader {
                         .orElse(document);
         ComposeValue base = home.get("services").get(link.orEntry("service").text());
         link.require(base.isSet(), "names a service that does not exist.");
-        return service.with(ComposeMerge.merge(extended(home, base, depth + 1), service.with(new Entries(own)))
-                .content());
+        ComposeValue inherited = extended(home, base, depth + 1);
+        yaml.count(inherited);
+        return service.with(
+                ComposeMerge.merge(inherited, service.with(new Entries(own))).content());
     }
 }

@@ -8,6 +8,7 @@ import dev.covey.compose.ComposeValue.Text;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Merges the values of several files, or of a service and the one that it extends (Compose specification, "Merge"). */
@@ -22,7 +23,8 @@ final class ComposeMerge {
     static ComposeValue normalized(ComposeValue service) {
         Map<String, ComposeValue> entries = new LinkedHashMap<>(service.entries());
         entries.replaceAll((key, value) -> switch (value.isSet() ? key : "") {
-            case "environment", "labels", "networks", "depends_on", "sysctls" -> asMapping(value);
+            case "environment", "labels", "networks", "sysctls" -> asMapping(value);
+            case "depends_on" -> value.isList() ? asDependencies(value) : value;
             case "env_file", "tmpfs" -> value.with(new Items(value.items()));
             case "build" -> normalizedBuild(value.isMapping() ? value : value.under("context"));
             default -> value;
@@ -34,6 +36,17 @@ final class ComposeMerge {
         Map<String, ComposeValue> entries = new LinkedHashMap<>(build.entries());
         entries.computeIfPresent("args", (_, arguments) -> asMapping(arguments));
         return build.with(new Entries(entries));
+    }
+
+    /** The short form has a condition too, which replaces that of an earlier file. */
+    private static ComposeValue asDependencies(ComposeValue list) {
+        Map<String, ComposeValue> entries = new LinkedHashMap<>();
+        for (ComposeValue item : list.items()) {
+            Map<String, ComposeValue> need = new TreeMap<>(Map.of(
+                    "condition", item.with(new Text("service_started")), "required", item.with(new Text("true"))));
+            entries.put(item.text(), item.with(new Entries(need)));
+        }
+        return list.with(new Entries(entries));
     }
 
     /** Turns a list of NAME or NAME=VALUE into a mapping. */

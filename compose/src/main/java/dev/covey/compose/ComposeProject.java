@@ -94,7 +94,7 @@ public final class ComposeProject {
         this.root = loader.load(files, new ComposeValue.FileScope(directory, named, findings), 0)
                 .allowing("version", "name", "services", "volumes", "networks", "secrets", "configs");
         this.services = activeServices(
-                List.of(variables.get("COMPOSE_PROFILES").orElse("").split(",", -1)));
+                List.of(variables.get("COMPOSE_PROFILES").orElse("").strip().split(" *, *", -1)));
     }
 
     /**
@@ -262,6 +262,11 @@ public final class ComposeProject {
     /** Returns the text of a file, or throws. */
     String text(Path file, int maxBytes) {
         return loader.text(file, maxBytes);
+    }
+
+    /** Returns a text that becomes part of the project, or throws if the project is too large with it. */
+    String counted(String text) {
+        return loader.counted(text);
     }
 
     /** Keeps a text out of plans and messages, and returns it. */

@@ -21,6 +21,9 @@ final class ComposeVariables {
             "\\s++|#.*+|(?:export\\h++)?(?<name>[\\w.-]++)\\h*+(?:[=:](?:\\h*+'(?<single>(?:[^'\\\\]++|\\\\'?)*+)'|\\h*+\"(?<double>(?:[^\"\\\\]++|\\\\[\\s\\S])*+)\"|(?!\\h*+['\"])(?<bare>.*+))|$)",
             Pattern.MULTILINE);
     static final int MAX_LENGTH = 64 << 10;
+    /** Bounds what references expand the values of one file to. */
+    private static final int MAX_FILE_LENGTH = 4 * MAX_LENGTH;
+
     private static final int MAX_DEPTH = 16;
 
     private final Function<String, Optional<String>> values;
@@ -48,8 +51,14 @@ final class ComposeVariables {
 
     /** Returns the variables of a file, whose values may refer to earlier ones. */
     Map<String, String> parse(Path file, String text) {
+        return parse(file, text, Map.of());
+    }
+
+    /** Returns the variables of a file, whose values may also refer to those of earlier files. */
+    Map<String, String> parse(Path file, String text, Map<String, String> earlier) {
         Map<String, String> found = new LinkedHashMap<>();
-        ComposeVariables known = withDefaults(found);
+        ComposeVariables known = withDefaults(found).withDefaults(earlier);
+        long length = 0;
         Matcher line = LINE.matcher(text);
         for (int at = 0; at < text.length(); at = line.end()) {
             if (!line.region(at, text.length()).lookingAt()) {
@@ -59,6 +68,10 @@ final class ComposeVariables {
             String name = line.group("name");
             if (name != null) {
                 known.valueOf(line).ifPresent(value -> found.put(name, value));
+                length += found.getOrDefault(name, "").length();
+            }
+            if (length > MAX_FILE_LENGTH) {
+                throw new ComposeException("The variables of '%s' are too long.".formatted(file.getFileName()));
             }
         }
         return found;

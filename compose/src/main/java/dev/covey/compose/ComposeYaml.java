@@ -6,7 +6,9 @@ import dev.covey.compose.ComposeValue.FileScope;
 import dev.covey.compose.ComposeValue.Items;
 import dev.covey.compose.ComposeValue.MergeTag;
 import dev.covey.compose.ComposeValue.Text;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,8 @@ import java.util.Optional;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
@@ -56,7 +60,6 @@ final class ComposeYaml {
                 .setCodePointLimit(MAX_BYTES)
                 .setMaxAliasesForCollections(MAX_ALIASES)
                 .build();
-        characters += text.length();
         try {
             checkDepth(file, new Parse(settings).parseString(text));
             List<ComposeValue> documents = new ArrayList<>();
@@ -74,12 +77,37 @@ final class ComposeYaml {
         }
     }
 
-    /** The parser does not recurse, but the composer does. */
+    /** Counts a copy of a value against the project's bounds, and throws if that exceeds them. */
+    void count(ComposeValue copy) {
+        count(copy.content() instanceof Text(String text) ? text : "");
+        switch (copy.content()) {
+            case Items(var items) -> items.forEach(this::count);
+            case Entries(var entries) -> entries.values().forEach(this::count);
+            case Text _, Absent _ -> {}
+        }
+    }
+
+    /** Counts a text against the project's bounds, and throws if that exceeds them. */
+    void count(String text) {
+        characters += text.length();
+        if (++values > MAX_VALUES || characters > MAX_CHARACTERS) {
+            throw new ComposeException("The project has too many values.");
+        }
+    }
+
+    /** The parser does not recurse, but the composer does. It also never finishes a mapping that merges itself. */
     private static void checkDepth(String file, Iterable<Event> events) {
-        int depth = 0;
+        Deque<Optional<Anchor>> open = new ArrayDeque<>();
         for (Event event : events) {
-            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
-            if (depth > MAX_DEPTH) {
+            if (event instanceof CollectionStartEvent start) {
+                open.push(start.getAnchor());
+            } else if (event instanceof CollectionEndEvent) {
+                open.pop();
+            } else if (event instanceof AliasEvent alias && open.contains(alias.getAnchor())) {
+                throw new ComposeException("%s: An alias cannot be a part of the value that it names."
+                        .formatted(place(file, event.getStartMark())));
+            }
+            if (open.size() > MAX_DEPTH) {
                 throw new ComposeException("%s: The document has more than %d levels of nesting."
                         .formatted(place(file, event.getStartMark()), MAX_DEPTH));
             }
@@ -90,6 +118,9 @@ final class ComposeYaml {
     private ComposeValue read(String file, Node node, ComposeValue empty, int depth) {
         if (++values > MAX_VALUES || characters > MAX_CHARACTERS || depth > MAX_DEPTH) {
             throw new ComposeException(empty.place() + ": The file has too many values.");
+        }
+        if (empty.merge() == MergeTag.RESET) {
+            return empty;
         }
         if (node instanceof SequenceNode list) {
             return empty.with(new Items(list.getValue().stream()
