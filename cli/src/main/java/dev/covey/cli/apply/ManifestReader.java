@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
@@ -158,16 +162,19 @@ public final class ManifestReader {
         return (keys.contains("services") || keys.contains("include")) && !keys.contains("kind");
     }
 
-    /** The parser does not recurse, but the composer does. */
+    /** The parser does not recurse, but the composer does. It also never finishes a mapping that merges itself. */
     private static void checkDepth(Path file, Iterable<Event> events) {
-        int depth = 0;
+        Deque<Optional<Anchor>> open = new ArrayDeque<>();
         for (Event event : events) {
-            if (event instanceof CollectionStartEvent) {
-                depth++;
+            if (event instanceof CollectionStartEvent start) {
+                open.push(start.getAnchor());
             } else if (event instanceof CollectionEndEvent) {
-                depth--;
+                open.pop();
+            } else if (event instanceof AliasEvent alias && open.contains(alias.getAnchor())) {
+                throw usage("%s: An alias cannot be a part of the value that it names."
+                        .formatted(place(file, event.getStartMark())));
             }
-            if (depth > MAX_DEPTH) {
+            if (open.size() > MAX_DEPTH) {
                 throw usage("%s: The document has more than %d levels of nesting."
                         .formatted(place(file, event.getStartMark()), MAX_DEPTH));
             }

@@ -2,6 +2,9 @@ package dev.covey.cli.project;
 
 import dev.covey.cli.apply.ProjectFiles;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.compose.ComposeBuild;
 import dev.covey.compose.ComposeException;
 import dev.covey.compose.ComposeSource;
 import dev.covey.model.disk.DurableFiles;
@@ -140,6 +143,22 @@ final class LocalProject implements ComposeSource, AutoCloseable {
     @Override
     public boolean hasVolume(String project, String key) {
         return hasVolume.test(project, key);
+    }
+
+    /** Notes what a build reads outside the project, so that the plan lists it. The engine opens these files. */
+    void noteInputs(ComposeBuild build) {
+        for (String input : List.of(build.context(), build.dockerfile())) {
+            try {
+                if (input.startsWith("/") && files.mayRead(first, Path.of(input))) {
+                    var _ = files.permit(first, Path.of(input));
+                }
+            } catch (IOException e) {
+                throw new CliException(
+                        ExitCode.USAGE,
+                        CellFormatter.safe(
+                                String.valueOf(unreadable(Path.of(input), e).getMessage())));
+            }
+        }
     }
 
     /** Returns the archives that were made, by their digests. */

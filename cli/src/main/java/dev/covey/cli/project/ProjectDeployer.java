@@ -82,6 +82,7 @@ public final class ProjectDeployer implements AutoCloseable {
         try {
             this.project = ComposeProject.translate(local, List.copyOf(texts.keySet()), choices.name());
             requireNone(project.errors(), output);
+            project.builds().values().forEach(local::noteInputs);
             builds.putAll(project.builds());
             builds.values().removeIf(build -> build.pullsFirst() && !choices.buildAll());
             List<String> warnings = new ArrayList<>(project.warnings());
