@@ -2,20 +2,21 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.process.TimeLimit;
+import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code covey apply --plan} with Compose files against the API of an in-memory cluster. */
+/** Plans Compose files with the command line against the API of an in-memory cluster. */
 @Timeout(120)
 final class ComposeFileTest {
     @Test
@@ -52,93 +53,143 @@ final class ComposeFileTest {
 
         assertThat(plan)
                 .containsSubsequence(
-                        "secret 'blog-php.ini'",
-                        "network 'blog'",
-                        "volume 'blog-files'",
-                        "cluster 'blog-my_db'",
-                        "docker.io/mariadb:latest",
-                        "134217728",
-                        "nofile=1024:2048",
-                        "healthcheck.sh --connect",
-                        "90",
-                        "cluster 'blog-web'",
-                        "www-data",
-                        "81",
-                        "together",
-                        "cluster 'blog-cron'",
-                        "\"a b.php\"",
-                        "domain 'blog.example.org'")
-                .contains("docker.io/wordpress:6", "/run/secrets/key", "PASSWORD")
+                        "volume 'blog-files'", "service 'blog-web'", "www-data", "domain 'blog.example.org'")
+                .contains("job 'blog-cron'", "\"a b.php\"", "service 'blog-my_db'", "docker.io/mariadb:latest")
+                .contains("134217728", "nofile=1024:2048", "healthcheck.sh --connect", "together")
+                .contains("docker.io/wordpress:6", "/run/secrets/key", "/etc/php.ini", "environment.PASSWORD")
                 .doesNotContain("hush-hush", "debug", "8080");
     }
 
     @Test
-    void whatCannotBeHonouredIsRefusedByNameAndLine(@TempDir Path directory) throws IOException {
-        List<String> lines = List.of(
-                "privileged: true",
-                "devices: [/dev/dri]",
-                "network_mode: host",
-                "volumes: ['/etc/passwd:/x']",
-                "ports: ['127.0.0.1:80:80']",
-                "cap_add: [SYS_ADMIN]",
-                "depends_on: [web]",
-                "user: $NOBODY_SET_THIS",
-                "env_file: missing",
-                "shm_size: much",
-                "ulimits: {rtprio: 99}",
-                "command: echo 'a");
-        var ended = plan(
-                directory,
-                "services:\n  web:\n    image: nginx\n"
-                        + String.join("\n", lines).indent(4));
+    void thePlanShowsTheDifferencesFromDocker(@TempDir Path directory) throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("first"), "1");
 
-        assertThat(ended.exit()).isEqualTo(2);
-        for (int i = 0; i < lines.size(); i++) {
-            assertThat(ended.err())
-                    .contains("compose.yaml:%d: 'services.web.%s'"
-                            .formatted(i + 4, lines.get(i).split(":", 2)[0]));
+        assertThat(plan(directory, """
+                        services:
+                          web:
+                            build: .
+                            labels: [a=b]
+                            environment: {spring.profile: $NOBODY_SET_THIS}
+                            volumes: ["./data:/data"]
+                        """).succeeded())
+                .contains("512 MiB", "'services.web.labels' is ignored", "NOBODY_SET_THIS is not set")
+                .contains("starts with a copy of the folder", "is built on this machine", "environment.spring.profile");
+    }
+
+    @Test
+    void theClusterAcceptsThePortsAndSettingsThatPeopleWrite(@TempDir Path directory) throws IOException {
+        String plan = plan(directory, """
+                name: lab
+                services:
+                  tls: {image: a, ports: ["443:443"], networks: [front]}
+                  any: {image: a, ports: ["80"], networks: [front]}
+                  local: {image: a, ports: ["127.0.0.1:5432:5432"], networks: [back]}
+                  dns: {image: a, ports: ["5300:53", "5300:53/udp", "53/udp"], networks: [front, back]}
+                  strict: {image: a, init: true, read_only: true, tmpfs: /run, hostname: box, stop_signal: SIGINT, cap_drop: [ALL]}
+                networks: {front: , back: }
+                """).succeeded();
+
+        assertThat(plan)
+                .contains("port: 443", "127.0.0.1", "udp", "networkGroups", "init: true", "readOnlyRoot: true", "/run")
+                .contains("hostname: \"box\"", "SIGINT", "droppedCapabilities")
+                .doesNotContain("port: 5432");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {a: {image: a, x-covey: {maxSise: 2}}}        | Did you mean 'maxSize'
+            {a: {image: a, x-covey: {maxSize: many}}}     | maxSize
+            {a: {image: a, x-covey: &x {labels: *x}}}     | compose.yaml:1
+            &s {<<: *s}                                   | compose.yaml:1
+            {a: {image: a, ports: ["8443:80"]}}           | in use by Covey's HTTPS port
+            {a: {image: a, x-covey: {cron: 61 * * * *}}}  | cron
+            {a: {image: a, privileged: true, pid: host}}  | Found 2 errors
+            """)
+    void mistakesAreExplained(String services, String message, @TempDir Path directory) throws IOException {
+        var ended = plan(directory, "services: " + services);
+
+        assertThat(ended.exit()).isNotZero();
+        assertThat(ended.err()).contains(message);
+    }
+
+    @Test
+    void theOverrideFileIsReadUnlessFilesAreNamed(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("compose.yaml"), "services: {a: {image: first}}");
+        Files.writeString(directory.resolve("compose.override.yaml"), "services: {a: {image: second}}");
+
+        try (var cluster = new ApplyCommandTest.LocalCluster(directory)) {
+            assertThat(cluster.covey("project", "deploy", "--plan", "-f", directory.toString())
+                            .succeeded())
+                    .contains("docker.io/second");
+            assertThat(cluster.covey("project", "deploy", "--plan", "-f", file.toString())
+                            .succeeded())
+                    .contains("docker.io/first", "compose.override.yaml is not read");
+        }
+    }
+
+    @Test
+    void aFolderIsUploadedByteForByteBeforeTheDeployStarts(@TempDir Path directory) throws IOException {
+        Path site = Files.createDirectory(directory.resolve("site"));
+        Files.write(site.resolve("logo"), new byte[600_000]);
+        Path file = Files.writeString(
+                directory.resolve("compose.yaml"),
+                "{name: shop, services: {a: {image: a, volumes: ['./site:/srv:ro']}}}");
+
+        try (var cluster = new ApplyCommandTest.LocalCluster(directory)) {
+            cluster.covey("apply", "-f", file.toString()).succeeded();
+
+            var upload = new Resources(cluster.fixture.store.view())
+                    .list(GuestKinds.IMAGE).stream()
+                            .filter(image -> image.name().startsWith("shop/files@"))
+                            .findFirst()
+                            .orElseThrow()
+                            .spec();
+            assertThat(upload.complete()).isTrue();
+            assertThat(Files.size(cluster.fixture.images.find(upload.digest()).orElseThrow()))
+                    .isGreaterThan(600_000);
         }
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {a: {image: a, networks: [x]}, b: {image: b}} | keeps it apart
-            {a: {image: a, volumes: ["./:/app"]}}         | host path
-            {a: {image: a, x-covey: {maxSise: 2}}}        | Did you mean 'maxSize'
-            {a: {image: a, x-covey: &x {labels: *x}}}     | too many values
-            {a: {build: .}}                               | needs an image
-            [a]                                           | must be a mapping
-            {a: {image: a, ports: ["81:1"]}, b: {image: b, ports: ["81:2"]}} | published already
-            {a: {image: a, ports: ["8443:80"]}}           | in use by Covey's HTTPS port
-            {a: {image: a, x-covey: {cron: 61 * * * *}}}  | cron
-            {a: {image: a, ports: ["1-3:1-2"]}}           | the same length
-            {a: {image: a, ports: ["53/udp"]}}            | must name a published port
-            {a: {image: a, ports: ["1:1/sctp"]}}          | must be a port such as
-            {a: {image: a, ports: ["1:1", "2:2"], deploy: {replicas: 2}}}            | must be 1
-            {a: {image: a, ports: ["1:1", "2:2"], x-covey: {domains: [example.org]}}} | instancePort
+            {include: [../private/compose.yaml], services: {a: {image: a}}}
+            {include: [link/compose.yaml], services: {a: {image: a}}}
+            {include: [{path: inner.yaml, project_directory: ../private}], services: {a: {image: a}}}
+            {include: [{path: inner.yaml, env_file: link/.env}], services: {a: {image: a}}}
+            services: {a: {extends: {file: ../private/compose.yaml, service: b}}}
+            services: {a: {extends: {file: link/compose.yaml, service: b}}}
+            services: {a: {build: ../private}}
+            services: {a: {build: link}}
+            services: {a: {build: {context: ., dockerfile: ../private/.env}}}
+            services: {a: {build: {context: ., dockerfile: link/.env}}}
+            services: {a: {image: a, volumes: ["../private:/a"]}}
+            services: {a: {image: a, volumes: ["../private:/a:ro"]}}
+            services: {a: {image: a, volumes: ["./link:/a"]}}
+            services: {a: {image: a, volumes: ["./link/.:/a:ro"]}}
+            services: {a: {image: a, volumes: ["..:/a:ro"]}}
+            {services: {a: {image: a, configs: [c]}}, configs: {c: {file: link/.env}}}
             """)
-    void otherMistakesAreExplained(String services, String message, @TempDir Path directory) throws IOException {
-        assertThat(plan(directory, "services: " + services).err()).contains(message);
-    }
+    void noKeyReachesAFolderOutsideTheProjectWithoutConsent(String yaml, @TempDir Path directory) throws IOException {
+        Path outside = Files.createDirectory(directory.resolve("private")).toRealPath();
+        Files.writeString(outside.resolve(".env"), "KEY=hush-hush\n");
+        Files.writeString(outside.resolve("compose.yaml"), "services: {b: {image: hush}}");
+        Path project = Files.createDirectory(directory.resolve("cloned"));
+        Files.createSymbolicLink(project.resolve("link"), outside);
+        Files.writeString(project.resolve("inner.yaml"), "services: {b: {image: b}}");
+        String file = Files.writeString(project.resolve("compose.yaml"), yaml).toString();
 
-    @Test
-    void udpAndFurtherPortsBecomeHostPorts(@TempDir Path directory) throws IOException {
-        String plan = plan(directory, """
-                name: lab
-                services:
-                  dns:
-                    image: dns
-                    ports: ["5300:53", {published: 5300, target: 53, protocol: udp}, "7001-7002:6001-6002/udp"]
-                  git:
-                    image: git
-                    ports: ["2222:22", "3999:3000"]
-                    x-covey: {domains: [git.example.org], instancePort: 3000}
-                """).succeeded();
-
-        assertThat(plan)
-                .containsSubsequence("'lab-dns'", "hostPorts", "5300", "5300", "7001", "7002", "'lab-git'", "2222")
-                .contains("udp", "6002")
-                .doesNotContain("3999");
+        try (var cluster = new ApplyCommandTest.LocalCluster(directory)) {
+            var refused = cluster.covey("project", "deploy", "--yes", "-f", file);
+            assertThat(refused.exit()).isEqualTo(2);
+            assertThat(refused.err())
+                    .contains("outside the project's directory")
+                    .doesNotContain("hush");
+            if (!yaml.contains("..:")) {
+                assertThat(cluster.covey("project", "deploy", "--plan", "-f", file, "--read", outside.toString())
+                                .succeeded())
+                        .contains("outside the project: " + outside);
+            }
+        }
     }
 
     @ParameterizedTest
@@ -191,7 +242,7 @@ final class ComposeFileTest {
         ExternalProgram.of("mkfifo", "pipe").directory(directory).run(TimeLimit.of(Duration.ofMinutes(1)));
 
         assertThat(plan(directory, "services: {a: {image: a, env_file: pipe}}").err())
-                .contains("pipe' is not a readable text file")
+                .contains("pipe' is not readable")
                 .doesNotContain("/.env");
     }
 
