@@ -23,7 +23,7 @@ updates:
         update-types: [minor, patch]
 
   - package-ecosystem: gomod
-    directories: [/go/etcd, /go/fs, /go/xray, /tools/test/linearizability]
+    directories: [/go/etcd, /go/fs, /go/xray, /tools/test/linearizability, /tools/test/compose-reference]
     schedule: { interval: weekly }
     cooldown: { default-days: 7 }
     commit-message: { prefix: build }

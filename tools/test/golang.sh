@@ -30,7 +30,7 @@ run_go_race() {
 
 # The command that checks all modules with gofmt and "go vet". Its argument is the Go compiler.
 # shellcheck disable=SC2016
-lint_go=(bash -ec 'for module in go/* tools/test/linearizability; do
+lint_go=(bash -ec 'for module in go/* tools/test/{linearizability,compose-reference}; do
     "$("$0" env GOROOT)/bin/gofmt" -d "$module"/*.go; "$0" vet -C "$module"; done')
 
 # dev_fuzz [TIME]: runs each fuzz target of the VPN core, and lists the panics that were contained.

@@ -88,15 +88,14 @@ find_pebble() {
     echo "$program"
 }
 
-# The checker of histories; its go.mod and go.sum pin Porcupine.
-need_history_checker() {
-    local program source=$root/tools/test/linearizability
-    program=$(cache_dir)/linearizability-$(cat "$source"/* | sha256sum | cut -c-12)
-    program+=/covey-linearizability
+# need_test_program FOLDER: the program in tools/test/FOLDER. Its go.sum pins its libraries.
+need_test_program() {
+    local program source=$root/tools/test/$1
+    program=$(cache_dir)/$1-$(cat "$source"/* | sha256sum | cut -c-12)/covey-$1
     [ -x "$program" ] || {
-        say "building the linearizability checker (Go module proxy)"
-        go_build "$source" . "$program"
-    } || die "Cannot build tools/test/linearizability. Check that this machine reaches the" \
+        say "building tools/test/$1 (Go module proxy)"
+        go_build "$source" . "$program" '' "${@:2}"
+    } || die "Cannot build tools/test/$1. Check that this machine reaches the" \
         "Go module proxy, or set GOPROXY."
     echo "$program"
 }
@@ -105,8 +104,10 @@ need_history_checker() {
 export_go_programs() {
     COVEY_SING_BOX=$(find_sing_box)
     COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble) COVEY_MIHOMO=$(find_mihomo)
-    COVEY_LINEARIZABILITY=$(need_history_checker) || exit 1
+    COVEY_LINEARIZABILITY=$(need_test_program linearizability) || exit 1
+    COVEY_COMPOSE_REFERENCE=$(need_test_program compose-reference "${unoptimized[@]}") || exit 1
     export COVEY_SING_BOX COVEY_MIHOMO COVEY_S3_SERVER COVEY_PEBBLE COVEY_LINEARIZABILITY
+    export COVEY_COMPOSE_REFERENCE
 }
 
 # Installs the generator of API clients if a chosen test needs it, and tells the test where it is.

@@ -95,6 +95,7 @@ affected_by_path() {
             tools/ApiViews.java) echo unit static/compiler ;;
             tools/test/generated-client/*) echo GeneratedClientTest ;;
             tools/test/linearizability/*) echo HistoryCheckerTest LinearizabilityTest ;;
+            tools/test/compose-reference/*) echo ComposeReferenceTest ;;
             docs/*/*) ;;
             docs/coming-from-a-vpn-panel.md) echo DocumentedCommandsTest PanelMoveTest ;;
             docs/upgrading.md) echo DocumentedCommandsTest UpgradeTest UpgradeUnderLoadTest ;;

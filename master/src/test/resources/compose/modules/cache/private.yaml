@@ -1,0 +1,3 @@
+services:
+  cache:
+    ports: !reset []
