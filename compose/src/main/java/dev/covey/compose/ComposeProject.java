@@ -212,13 +212,12 @@ public final class ComposeProject {
                             List.of("service_started", "service_healthy", COMPLETED)
                                     .contains(condition),
                             "must be service_started, service_healthy or " + COMPLETED + ".");
+            boolean scaledToZero = ComposeService.replicas(root.get("services").get(other))
+                    .text()
+                    .equals("0");
             need.require(
-                    root.get("services").entries().containsKey(other)
-                                    && (services.containsKey(other)
-                                            || ComposeService.replicas(
-                                                            root.get("services").get(other))
-                                                    .text()
-                                                    .equals("0"))
+                    services.containsKey(other)
+                            || scaledToZero
                             || need.get("required").text().equals("false"),
                     "names '%s', which is no active service.".formatted(other));
             all.put(other, new ServiceDependency(other, !condition.equals("service_started")));
