@@ -49,7 +49,7 @@ final class ComposeReferenceTest {
     private static final String NEEDS_HOST = "needs the host";
 
     /** A project's files, of which each overrides those before it. */
-    private record Sample(String group, List<Path> files) {
+    record Sample(String group, List<Path> files) {
         Path directory() {
             return files.getFirst().resolveSibling("");
         }

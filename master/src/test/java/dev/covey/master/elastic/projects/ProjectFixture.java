@@ -71,7 +71,7 @@ final class ProjectFixture implements AutoCloseable {
     private final StoreSealer seals = new StoreSealer() {
         private int count;
 
-        /** As in a real cluster, no two boxes are equal. The number replaces the prefix that opening drops. */
+        // As in a real cluster, no two boxes are equal. The number replaces the prefix that opening drops.
         @Override
         public SealedSecret seal(String row, String secret) {
             return new SealedSecret("%06d:%s".formatted(++count, secret));
