@@ -140,7 +140,8 @@ public record ProjectEndpoints(
                                         EndpointDoc.Payload.NONE,
                                         202,
                                         EndpointDoc.Payload.of(OperationView.class))
-                                .with(VOLUMES),
+                                .with(VOLUMES)
+                                .conditional(),
                         this::delete),
                 write(
                         RequestMethod.POST,
@@ -276,6 +277,7 @@ public record ProjectEndpoints(
         String operation = ids.id();
         return start(call, "delete", context -> {
             var project = context.resources().find(ElasticKinds.PROJECT, call.variable("project"));
+            CommandPreconditions.revision(project, call.ifMatch());
             if (volumes) {
                 context.actor().require(TokenScope.Verb.DELETE, GuestKinds.VOLUME.plural());
             }

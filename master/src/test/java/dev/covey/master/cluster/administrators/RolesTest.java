@@ -53,6 +53,7 @@ final class RolesTest {
             String.join(
                     "|",
                     ".* ~/(instances|instance-imports|images|flavors|keypairs|secrets|networks|domains|volumes).*",
+                    ".* ~/(services|jobs|projects).*",
                     ".* /v1/clusters(/x/x(:rollback|:run|/domains.*)?)?",
                     ".* ~/backup-repositories/x(:verify|/backups.*)",
                     "GET ~/clouds/x/inventory",

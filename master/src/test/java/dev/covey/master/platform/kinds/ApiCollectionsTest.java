@@ -33,6 +33,8 @@ final class ApiCollectionsTest {
     private static final Map<String, String> NOT_RESOURCES = Map.of(
             SELF + "/backup-repositories/{repository}/backups",
             "The repository knows them, and outlives the store.",
+            SELF + "/projects/{project}/backups",
+            "The repository knows them, and outlives the project.",
             SELF + "/instance-failures",
             "A log of the last day.",
             SELF + "/users/{user}/devices",
@@ -64,6 +66,12 @@ final class ApiCollectionsTest {
     private static final Map<String, String> WITHOUT_BULK = Map.of(
             "/v1/clusters",
             "Each write may start an operation, or go to another cluster.",
+            SELF + "/services",
+            "Each write may start an operation.",
+            SELF + "/jobs",
+            "Each write may start an operation.",
+            SELF + "/projects",
+            "Each write starts an operation.",
             SELF + "/loadbalancers",
             "Only Covey writes them.");
 
