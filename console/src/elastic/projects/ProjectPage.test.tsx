@@ -122,9 +122,8 @@ test("a deletion destroys volumes only on request", async ({ page, enter, cluste
   await expect(button(page, "Delete project")).not.toBeDisabled();
   await expect(dialogOf(page)).not.toContainText(/Volume '.*data' is deleted/);
   await page.getByRole("switch", { name: "Delete its volumes too" }).click();
-  await button(page, "Delete project").click();
   await expect(page.getByText(/Volume '.*data' is deleted/)).toBeVisible();
-  await page.getByRole("button", { name: "Destroy the data" }).click();
+  await button(page, "Delete project").click();
   await cluster.advance(30_000);
   await expect(page.getByText("No project yet")).toBeVisible();
 });

@@ -84,11 +84,11 @@ final class ComposeLoaderTest {
     @Test
     void servicesThatMultiplyALargeOneAreRefused() {
         String base = "  base: {image: a, cap_add: [%s]}\n".formatted("a, ".repeat(3000));
-        String heirs = IntStream.range(0, 50)
+        String extending = IntStream.range(0, 50)
                 .mapToObj("  s%d: {extends: base, cap_add: [b]}\n"::formatted)
                 .collect(Collectors.joining());
 
-        assertThat(project.translate("services:\n" + base + heirs).errors())
+        assertThat(project.translate("services:\n" + base + extending).errors())
                 .anyMatch(error -> error.contains("too many values"));
     }
 

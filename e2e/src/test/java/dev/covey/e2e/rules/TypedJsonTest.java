@@ -34,7 +34,7 @@ final class TypedJsonTest {
             "the further members of a refusal", "ProblemDetails",
             "the events of an instance's output", "InstanceOutputPrinter",
             "the parameters of an operation, which are a map", "OperationCommands OperationFollower",
-            "its own document", "PlanText");
+            "its own document", "PlanText ApplyReport");
 
     /** The classes that write JSON which is no request, by what they write. */
     private static final Map<String, String> WRITERS = Map.of(

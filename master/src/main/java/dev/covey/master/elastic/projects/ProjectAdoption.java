@@ -59,13 +59,19 @@ final class ProjectAdoption {
                     && isFree(resources, cluster.id());
             if (belongs) {
                 found = found.withService(cluster.name().substring(prefix.length()), cluster.id());
-                for (PlacedVolume volume : PlacedVolume.attachedTo(
-                        resources, spec.member().onWorker().orElseThrow())) {
-                    if (volume.name().startsWith(prefix) && isFree(resources, volume.id())) {
-                        found = found.withVolume(
-                                volume.name().substring(prefix.length()), new OwnedVolume(volume.id(), ""));
-                    }
-                }
+                found = withVolumes(found, spec, prefix, resources);
+            }
+        }
+        return found;
+    }
+
+    private static ProjectSpec withVolumes(
+            ProjectSpec project, ElasticSpec service, String prefix, Resources resources) {
+        ProjectSpec found = project;
+        for (PlacedVolume volume :
+                PlacedVolume.attachedTo(resources, service.member().onWorker().orElseThrow())) {
+            if (volume.name().startsWith(prefix) && isFree(resources, volume.id())) {
+                found = found.withVolume(volume.name().substring(prefix.length()), new OwnedVolume(volume.id(), ""));
             }
         }
         return found;

@@ -13,6 +13,7 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
 import dev.covey.master.platform.api.ForwardingPolicy;
 import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -102,8 +103,37 @@ public record ProjectEndpoints(
     /** Adds them to an API that has the endpoints of operations, instances and services. */
     public void addTo(ApiBuilder api) {
         api.add(api.kinds().perRequest(declare(), this::visibleTo));
-        ProjectUploads uploads = new ProjectUploads(executor, blobs);
-        List<ApiEndpoint> own = List.of(
+        List<ApiEndpoint> own = Stream.of(deployEndpoints(), uploadEndpoints(), backupEndpoints())
+                .flatMap(List::stream)
+                .toList();
+        api.add(own);
+        api.add(write(
+                RequestMethod.DELETE,
+                ONE,
+                new EndpointDoc(
+                                TAG,
+                                "Deletes a project. Its volumes stay unless they are asked for.",
+                                EndpointDoc.Payload.NONE,
+                                202,
+                                EndpointDoc.Payload.of(OperationView.class))
+                        .with(VOLUMES)
+                        .conditional()
+                        .withOwnPlan(),
+                this::delete));
+        api.add(write(
+                RequestMethod.POST,
+                ONE + ":restore",
+                starts("Creates a project from a backup.", RestoreProjectRequest.class),
+                this::restore));
+        own.forEach(endpoint -> api.admitProjectTokens(
+                endpoint.route().method(),
+                endpoint.route().template(),
+                (call, project) -> call.variable("project").equals(project)));
+        new ProjectTokens(executor.reader()).admit(api, ALL);
+    }
+
+    private List<ApiEndpoint> deployEndpoints() {
+        return List.of(
                 write(
                         RequestMethod.POST,
                         ONE + ":deploy",
@@ -130,19 +160,12 @@ public record ProjectEndpoints(
                                         "Deploys an earlier version again, with its images, files and variables.",
                                         RollBackProjectRequest.class)
                                 .withOwnPlan(),
-                        this::rollBack),
-                write(
-                        RequestMethod.DELETE,
-                        ONE,
-                        new EndpointDoc(
-                                        TAG,
-                                        "Deletes a project. Its volumes stay unless they are asked for.",
-                                        EndpointDoc.Payload.NONE,
-                                        202,
-                                        EndpointDoc.Payload.of(OperationView.class))
-                                .with(VOLUMES)
-                                .conditional(),
-                        this::delete),
+                        this::rollBack));
+    }
+
+    private List<ApiEndpoint> uploadEndpoints() {
+        ProjectUploads uploads = new ProjectUploads(executor, blobs);
+        return List.of(
                 write(
                         RequestMethod.POST,
                         ONE + "/uploads",
@@ -164,7 +187,11 @@ public record ProjectEndpoints(
                                         EndpointDoc.Payload.of(ProjectUploads.ProjectUploadProgressView.class))
                                 .with(BlobChunks.OFFSET)
                                 .withoutPlan(),
-                        uploads::receive),
+                        uploads::receive));
+    }
+
+    private List<ApiEndpoint> backupEndpoints() {
+        return List.of(
                 write(
                         RequestMethod.POST,
                         ONE + "/backups",
@@ -182,17 +209,6 @@ public record ProjectEndpoints(
                                         ProjectBackupView.class)
                                 .with(REPOSITORY),
                         this::listBackups));
-        api.add(own);
-        api.add(write(
-                RequestMethod.POST,
-                ONE + ":restore",
-                starts("Creates a project from a backup.", RestoreProjectRequest.class),
-                this::restore));
-        own.forEach(endpoint -> api.admitProjectTokens(
-                endpoint.route().method(),
-                endpoint.route().template(),
-                (call, project) -> call.variable("project").equals(project)));
-        new ProjectTokens(executor.reader()).admit(api, ALL);
     }
 
     private static ResourceKind<ProjectSpec, NoStatus> declare() {
@@ -274,6 +290,14 @@ public record ProjectEndpoints(
 
     private ApiResponse delete(ApiCall call) {
         boolean volumes = VOLUMES.isSet(call);
+        if (call.isDryRun()) {
+            return ApiResponse.json(executor.dryRun(call, call.caller().actor(), context -> {
+                var project = context.resources().find(ElasticKinds.PROJECT, call.variable("project"));
+                return PlanView.deletion(
+                                List.of(project), List.of("Its services, jobs, domains and files are deleted."))
+                        .destroying(ProjectDeleteJob.losses(context.resources(), project.spec(), volumes));
+            }));
+        }
         String operation = ids.id();
         return start(call, "delete", context -> {
             var project = context.resources().find(ElasticKinds.PROJECT, call.variable("project"));
@@ -281,15 +305,14 @@ public record ProjectEndpoints(
             if (volumes) {
                 context.actor().require(TokenScope.Verb.DELETE, GuestKinds.VOLUME.plural());
             }
-            List<String> losses = ProjectDeleteJob.losses(context.resources(), project.spec(), volumes);
-            ProjectOperations.requireConfirmed(context, losses);
+            ProjectOperations.requireConfirmed(
+                    context, ProjectDeleteJob.losses(context.resources(), project.spec(), volumes));
             return ProjectOperations.start(
-                            context,
-                            operation,
-                            ProjectDeleteJob.TYPE,
-                            project.name(),
-                            new ProjectDeleteJob.Parameters(project.name(), project.id(), volumes))
-                    .withEffects(losses);
+                    context,
+                    operation,
+                    ProjectDeleteJob.TYPE,
+                    project.name(),
+                    new ProjectDeleteJob.Parameters(project.name(), project.id(), volumes));
         });
     }
 
