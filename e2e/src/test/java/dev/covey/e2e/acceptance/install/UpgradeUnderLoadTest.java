@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three masters and two workers with every kind of resource go from the previous release to this build and back, while
- * clients write, download through the VPN and send HTTP requests.
+ * clients write, download through the VPN and send HTTP requests. This build adopts a Compose project on the way.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -94,10 +94,18 @@ final class UpgradeUnderLoadTest {
 
         private void allNodes(CountingWriter writer) {
             cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
+            var project = new UpgradedProject(lab, master, cluster.workers);
+            project.create();
             mixVersions();
             step(NEXT, writer, () -> lab.runDocumented(master, "--plan"));
+            project.adopt();
+            project.change("second");
             step(PREVIOUS, writer, () -> lab.runDocumented(master, "upgrade --back"));
+            project.assertRunsOn();
+            project.change("third");
             step(NEXT, writer, () -> lab.run(master, "covey upgrade && covey upgrade finalize --yes"));
+            project.assertRunsOn();
+            project.change("fourth");
             FeatureLevel level = FeatureLevel.latest();
             assertThat(TestMachines.asked(master, "upgrade")
                             .path("featureLevel")
@@ -184,8 +192,11 @@ final class UpgradeUnderLoadTest {
 
         private List<String> daemons() {
             // The monitor of a command that has run in a container lingers for some minutes.
-            String command =
-                    "pgrep -af '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon' | grep -v -- --exec- | cut -d' ' -f1";
+            // The project checks its own containers, which its deploys replace.
+            String command = """
+                    pgrep -af '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon' | grep -v -- --exec- | cut -d' ' -f1 |
+                        while read -r pid; do pgrep -P $pid -f -- '%s' >/dev/null || echo $pid; done
+                    """.formatted(UpgradedProject.PROCESSES);
             return cluster.workers.stream().map(worker -> worker.run(command)).toList();
         }
 
