@@ -257,7 +257,7 @@ final class ComposeMounts {
                     : "";
         } else if (hasFiles) {
             at.warn(
-                    "does not send %s again, because its volume has the application's data. To deploy its files, mount it with :ro."
+                    "does not send %s again, because its volume has the application's data. Changes to its files, such as new code, have no effect. To deploy them, mount it with :ro."
                             .formatted(key));
         }
         return new VolumeDefinition(key, "", false, seed, Json.object());

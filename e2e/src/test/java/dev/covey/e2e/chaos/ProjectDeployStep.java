@@ -27,7 +27,8 @@ final class ProjectDeployStep {
               command:
                 - sh
                 - -c
-                - trap exit TERM; echo VERSION >>/data/note; busybox sync; echo runs VERSION after $$(cat /data/note); sleep 86400 & wait
+                - trap exit TERM; echo VERSION >>/data/note; busybox sync;
+                  echo runs VERSION after $$(cat /data/note); sleep 86400 & wait
             services:
               kept: {<<: *writer, volumes: ["first:/data"]}
               named-VERSION: {<<: *writer, volumes: ["second:/data"]}

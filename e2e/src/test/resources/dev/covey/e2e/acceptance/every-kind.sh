@@ -48,7 +48,7 @@ covey cluster create shop --image busybox --flavor tiny --min 1 --max 1 --port 8
 if covey project list >/dev/null 2>&1; then
     mkdir -p wiki/pages && cp web.tar wiki/ && echo welcome >wiki/pages/index.html
     printf '%s\n' 'FROM scratch' 'ADD web.tar /' >wiki/Dockerfile
-    echo 'services: {web: {build: ., cpus: 0.1, command: httpd -f -h /www, volumes: ["./pages:/www:ro"]}}' \
-        >wiki/compose.yaml
+    echo 'services: {web: {build: ., cpus: 0.1, command: httpd -f -h /www,
+        volumes: ["./pages:/www:ro"]}}' >wiki/compose.yaml
     covey project deploy -f wiki
 fi

@@ -85,7 +85,8 @@ final class ComposeFileTest {
                   any: {image: a, ports: ["80"], networks: [front]}
                   local: {image: a, ports: ["127.0.0.1:5432:5432"], networks: [back]}
                   dns: {image: a, ports: ["5300:53", "5300:53/udp", "53/udp"], networks: [front, back]}
-                  strict: {image: a, init: true, read_only: true, tmpfs: /run, hostname: box, stop_signal: SIGINT, cap_drop: [ALL]}
+                  strict: {image: a, init: true, read_only: true, tmpfs: /run, hostname: box,
+                    stop_signal: SIGINT, cap_drop: [ALL]}
                 networks: {front: , back: }
                 """).succeeded();
 

@@ -134,7 +134,7 @@ public record ProjectBackupJob(JobDependencies jobs) implements OperationJob {
                         .mapToLong(SavedVolume::bytes)
                         .sum())
                 .build();
-        var _ = repository.save(job, step("bundle"), backup, out -> bundle.writeTo(out, jobs.images()));
+        var _ = repository.save(job, step("bundle"), backup, out -> bundle.writeTo(out, jobs.images()), jobs.tasks());
         Instant began =
                 resources.require(CoreKinds.OPERATION, job.operation()).meta().createdAt();
         jobs.steps()

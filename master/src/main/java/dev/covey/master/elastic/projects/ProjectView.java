@@ -18,6 +18,7 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
 import java.util.List;
@@ -66,7 +67,7 @@ public record ProjectView(
      * @param resourceName Its name in the cluster.
      * @param type service or job
      * @param size Desired number of instances.
-     * @param addresses Its domains and its published ports.
+     * @param addresses Its domains, and its published ports in the form HOST:PORT->CONTAINER_PORT.
      * @param protection What the loss of its worker would do to it, in sentences; empty if it has no data.
      */
     public record ProjectService(
@@ -198,18 +199,6 @@ public record ProjectView(
                                 .filter(status -> status.hasCompleted(
                                         member.spec(), member.meta().generation()))
                                 .isPresent());
-        List<String> domains = new SiteDirectory(resources)
-                .domainsOf(cluster.id()).stream().map(Resource::name).toList();
-        Stream<String> balanced = Stream.of(spec.listener().port())
-                .filter(port -> port != 0 && domains.isEmpty())
-                .map(port -> "%d:%d".formatted(port, spec.listener().instancePort()));
-        Stream<String> direct = spec.hostPorts().stream()
-                .map(port -> "%s%d:%d%s"
-                        .formatted(
-                                port.address().isEmpty() ? "" : port.address() + ":",
-                                port.outside(),
-                                port.inside(),
-                                port.usesUdp() ? "/udp" : ""));
         return new ProjectService(
                 name,
                 cluster.id(),
@@ -222,9 +211,7 @@ public record ProjectView(
                         : state.status().why(),
                 state.healthy(),
                 state.size(),
-                Stream.of(domains.stream(), balanced, direct)
-                        .flatMap(all -> all)
-                        .toList(),
+                addresses(cluster.id(), spec, resources),
                 members.stream()
                         .filter(member -> !member.spec().options().volumes().isEmpty()
                                 || !ProjectPlan.pathsOutsideVolumes(resources, cluster.id())
@@ -251,5 +238,39 @@ public record ProjectView(
                 services,
                 context.name(CoreKinds.NODE, volume.location().node()),
                 context.name(CoreKinds.NODE, volume.replicaNode().orElse("")));
+    }
+
+    private static List<String> addresses(String id, ElasticSpec spec, Resources resources) {
+        List<String> domains = new SiteDirectory(resources)
+                .domainsOf(id).stream().map(Resource::name).toList();
+        ElasticSpec.ListenerSpec listener = spec.listener();
+        Stream<String> balancers = resources.list(ElasticKinds.LOAD_BALANCER).stream()
+                .filter(balancer -> balancer.spec().cluster().equals(id))
+                .map(balancer -> balancer.spec().node());
+        String front =
+                listener.floatingAddress().isEmpty() ? firstAddress(balancers, resources) : listener.floatingAddress();
+        String worker = firstAddress(
+                ProjectPlan.members(resources, id)
+                        .flatMap(member -> member.status().stream())
+                        .map(InstanceStatus::node),
+                resources);
+        Stream<String> balanced = Stream.of(listener.port())
+                .filter(port -> port != 0 && domains.isEmpty())
+                .map(port -> mapping(front, port, listener.instancePort()));
+        Stream<String> direct = spec.hostPorts().stream()
+                .map(port -> mapping(port.address().isEmpty() ? worker : port.address(), port.outside(), port.inside())
+                        + (port.usesUdp() ? "/udp" : ""));
+        return Stream.of(domains.stream(), balanced, direct).flatMap(all -> all).toList();
+    }
+
+    private static String firstAddress(Stream<String> nodes, Resources resources) {
+        return nodes.flatMap(node -> resources.get(CoreKinds.NODE, node).stream())
+                .map(node -> node.spec().publicAddress())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String mapping(String host, int outside, int inside) {
+        return "%s:%d->%d".formatted(host.contains(":") ? "[" + host + "]" : host, outside, inside);
     }
 }

@@ -6,6 +6,7 @@ import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.requests.JobRequest;
 import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.ProblemException;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.request.MessageBytes;
@@ -26,6 +27,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -123,29 +126,45 @@ public final class RepositoryArchives {
      *
      * @param step unique for each call, because an interrupted one starts again
      */
-    public long save(JobContext job, String step, StoredBackup backup, ArchiveWriter content)
+    public long save(JobContext job, String step, StoredBackup backup, ArchiveWriter content, Executor threads)
             throws IOException, InterruptedException {
+        AtomicReference<IOException> failure = new AtomicReference<>();
         try (JobRequest sink = broker.start(
                 job,
                 step,
                 repository.worker(job.resources()),
                 NodeRequest.newBuilder().setArchive(sink(backup)))) {
-            try {
-                // The repository compresses, and only a complete archive gets the trailer that its worker checks.
-                GZIPOutputStream gzip =
-                        new GZIPOutputStream(
-                                new BufferedOutputStream(new RequestInput(sink), CHUNK_BYTES), CHUNK_BYTES) {
-                            {
-                                def.setLevel(Deflater.NO_COMPRESSION);
-                            }
-                        };
-                content.writeTo(gzip);
-                gzip.close();
-                var _ = sink.send(Long.MAX_VALUE, NodeRequestInput.newBuilder().setEndOfInput(true));
-            } catch (EOFException _) {
-                // The worker has ended the request, and its reply says why.
-            }
+            // The input needs a thread of its own, because it waits for acknowledgements that this thread reads.
+            threads.execute(() -> feed(sink, content, failure::set));
             return sink.next().getArchive().getAddedBytes();
+        } catch (ProblemException e) {
+            if (failure.get() != null) {
+                throw failure.get();
+            }
+            throw e;
+        }
+    }
+
+    /** The repository compresses, and only a complete archive gets the trailer that its worker checks. */
+    private static void feed(JobRequest sink, ArchiveWriter content, Consumer<IOException> failure) {
+        try {
+            GZIPOutputStream gzip =
+                    new GZIPOutputStream(new BufferedOutputStream(new RequestInput(sink), CHUNK_BYTES), CHUNK_BYTES) {
+                        {
+                            def.setLevel(Deflater.NO_COMPRESSION);
+                        }
+                    };
+            content.writeTo(gzip);
+            gzip.close();
+        } catch (EOFException _) {
+            // The request is closed, and its reader knows why.
+        } catch (IOException e) {
+            failure.accept(e);
+        }
+        try {
+            var _ = sink.send(Long.MAX_VALUE, NodeRequestInput.newBuilder().setEndOfInput(true));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

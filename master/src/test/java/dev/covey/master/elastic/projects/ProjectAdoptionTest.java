@@ -61,14 +61,16 @@ final class ProjectAdoptionTest {
         create("db", "postgres", """
                 'aliases': ['db', 'main'], 'environment': {'USER': 'anna'}, 'healthCommand': 'ready',
                 'healthCommandIntervalSeconds': 5, 'secrets': {'/run/secrets/password': 'shop-password.txt'},
-                'volumes': [{'volume': 'shop-data', 'path': '/data'}, {'volume': 'shop-db/anonymous', 'path': '/anonymous'}]""");
+                'volumes': [{'volume': 'shop-data', 'path': '/data'},
+                  {'volume': 'shop-db/anonymous', 'path': '/anonymous'}]""");
         create(
                 "web",
                 "nginx",
                 "'aliases': ['web', 'front'], 'memoryBytes': 1073741824, 'port': 8080, 'instancePort': 80, 'protocol': 'tcp'");
         create("app", "php", """
                 'aliases': ['app'], 'together': 'shop', 'volumes': [{'volume': 'shop-files', 'path': '/files'}],
-                'hostPorts': [{'outside': 2222, 'inside': 22, 'protocol': 'tcp'}, {'outside': 53, 'inside': 53, 'protocol': 'udp'}]""");
+                'hostPorts': [{'outside': 2222, 'inside': 22, 'protocol': 'tcp'},
+                  {'outside': 53, 'inside': 53, 'protocol': 'udp'}]""");
         create("cron", "php", """
                 'aliases': ['cron'], 'together': 'shop', 'job': true, 'cron': '0 3 * * *', 'command': ['tick'],
                 'volumes': [{'volume': 'shop-files', 'path': '/files', 'readOnly': true}]""");
