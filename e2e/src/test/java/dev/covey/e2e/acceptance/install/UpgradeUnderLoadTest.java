@@ -192,9 +192,10 @@ final class UpgradeUnderLoadTest {
 
         private List<String> daemons() {
             // The monitor of a command that has run in a container lingers for some minutes.
+            // HAProxy reloads if a release changes its configuration. The client shows that no request fails.
             // The project checks its own containers, which its deploys replace.
             String command = """
-                    pgrep -af '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon' | grep -v -- --exec- | cut -d' ' -f1 |
+                    pgrep -af '[/]core/config.json|bin/[c]onmon' | grep -v -- --exec- | cut -d' ' -f1 |
                         while read -r pid; do pgrep -P $pid -f -- '%s' >/dev/null || echo $pid; done
                     """.formatted(UpgradedProject.PROCESSES);
             return cluster.workers.stream().map(worker -> worker.run(command)).toList();
