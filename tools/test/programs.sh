@@ -7,10 +7,9 @@ test_packages=(nftables iproute2 openssh-server openssh-client openssl curl proc
     wireguard-tools wireguard-go fuse3 shellcheck faketime bind9 systemd gpg gpg-agent gpgv
     vim-tiny nano rsync git inotify-tools python3-jsonschema yq socat ufw fail2ban
     haproxy keepalived podman runc iptables netavark conntrack busybox-static docker-registry
-    catatonit
     qemu-system-x86 qemu-utils ovmf genisoimage dnsmasq-base xfsprogs btrfs-progs restic
     grub-common python3-venv prometheus gcc libc6-dev bzip2 xz-utils zstd
-    postgresql-15 python3-django python3-psycopg2 gunicorn)
+    postgresql-15 python3-django python3-psycopg2 gunicorn catatonit)
 
 # What builds the guest images, and what cloud-init needs on a test host.
 image_packages=(apt-utils attr binutils cpio dosfstools e2fsprogs fdisk kmod mmdebstrap mtools

@@ -13,7 +13,7 @@ debian13_bare+=,kmod,procps,curl,netbase,e2fsprogs
 
 # What Covey installs for a worker.
 debian13_archive=(podman netavark iptables uidmap wireguard-tools wireguard-go xfsprogs
-    dnsmasq-base conntrack haproxy keepalived fuse3 nftables)
+    dnsmasq-base conntrack haproxy keepalived fuse3 nftables catatonit)
 
 # What tests use besides, and the programs that Covey has to share a server with. crun refuses the
 # mixed control groups that a test host may inherit from its machine.

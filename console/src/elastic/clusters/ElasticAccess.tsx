@@ -42,9 +42,10 @@ export function ElasticAccess({ cluster }: { cluster: ElasticCluster }) {
           </div>
         </Fact>
       ))}
-      {elastic.hostPorts.map(({ outside, inside: port, protocol }) => (
+      {elastic.hostPorts.map(({ address, outside, inside: port, protocol }) => (
         <Fact key={`${outside}/${protocol}`} name="Host port">
-          {worker ? hostPort(worker, outside) : outside} → {port} ({protocol.toUpperCase()})
+          {address ? `${address}:${outside}` : worker ? hostPort(worker, outside) : outside} →{" "}
+          {port} ({protocol.toUpperCase()})
         </Fact>
       ))}
       {bastion === null ? null : (
