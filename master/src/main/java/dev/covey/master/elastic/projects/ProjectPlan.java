@@ -25,6 +25,7 @@ import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
@@ -101,7 +102,11 @@ final class ProjectPlan {
                 ProjectUploads.find(before, order.name(), digest)
                         .ifPresent(incomplete ->
                                 changes.add(changes.context().newTransaction().delete(incomplete)));
-                placeholder("%s/new@%.12s".formatted(order.name(), digest), digest);
+                placeholder(
+                        digest.equals(ProjectDefinition.UNBUILT)
+                                ? order.name() + "/to-be-built"
+                                : "%s/new@%.12s".formatted(order.name(), digest),
+                        digest);
             }
         }
         Map<String, String> images = new TreeMap<>(order.images());
@@ -111,7 +116,7 @@ final class ProjectPlan {
                         changes.resources()
                                 .named(GuestKinds.IMAGE, pull.name())
                                 .map(Resource::id)
-                                .orElseGet(() -> placeholder(pull.name(), "0".repeat(64)))));
+                                .orElseGet(() -> placeholder(pull.name(), Sha256Digests.hex(pull.name())))));
         images.putAll(pulled);
         order.definition().services().stream()
                 .filter(service -> !images.containsKey(service.name()))

@@ -14,6 +14,7 @@ import dev.covey.model.Key;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.json.Json;
@@ -216,6 +217,23 @@ final class DeployStepsTest {
         return cluster.root.post(
                 ApiEndpoint.SELF + "/projects/shop:" + verb,
                 Json.text(Map.of("compose", yaml, "variables", "PASSWORD=hush-hush", "source", "console")));
+    }
+
+    @Test
+    void aFirstPlanShowsTheImageAndTheNetworksOfEachService() {
+        ProjectDefinition definition = ProjectFixture.definition("""
+                        services: {db: {image: postgres, networks: [back]}, web: {image: web, networks: [front]}}
+                        networks: {back: {}, front: {}}
+                        """)
+                .mapServices(each -> each.name().equals("web") ? each.withBuilt(ProjectDefinition.UNBUILT) : each);
+
+        var changes = succeeded(ProjectFixture.send(cluster.root, "shop:plan", definition, ProjectFixture.SOURCE))
+                .path("changes");
+
+        assertThat(changes.path(0).toString()).contains("shop-db", "postgres", "networkGroups", "back");
+        assertThat(changes.path(1).toString())
+                .contains("shop-web", "shop/to-be-built", "front")
+                .doesNotContain("postgres");
     }
 
     @Test
