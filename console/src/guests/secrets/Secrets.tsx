@@ -33,7 +33,7 @@ export const { List: Secrets, Item } = kindPages<Secret>({
 
 function usersOf({ usedBy }: Secret): string {
   const users = usedBy.map(
-    ({ kind, name, current }) => `${kind} ${name}${current ? "" : " (old value)"}`,
+    ({ noun, name, current }) => `${noun}  ${name}${current ? "" : " (old value)"}`,
   );
   return users.join(", ") || "Nothing";
 }
@@ -86,8 +86,8 @@ function ChangeSecret({ item, onClose }: Closes & { item: Secret }) {
       onClose();
     },
   );
-  const effects = item.usedBy.map(({ kind, name }) =>
-    kind === "cluster" ? `Cluster ${name} rolls out.` : `Instance ${name} restarts.`,
+  const effects = item.usedBy.map(({ kind, noun, name }) =>
+    kind === "cluster" ? `The ${noun} ${name} rolls out.` : `Instance ${name} restarts.`,
   );
   return (
     <FormDialog

@@ -2850,6 +2850,7 @@ export interface Secret {
   user: string;
   usedBy: {
     kind: string;
+    noun: string;
     id: string;
     name: string;
     current: boolean;

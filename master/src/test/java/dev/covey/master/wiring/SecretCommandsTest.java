@@ -93,12 +93,12 @@ final class SecretCommandsTest {
     void aNewValueReachesAllUsersAndTheSameValueChangesNothing() throws IOException {
         covey(INSTANCE.formatted("pg", "POSTGRES_PASSWORD=db --secret /run/secrets/db=db"));
         covey(CLUSTER + " --secret DB_PASSWORD=db");
-        assertThat(covey("secret list")).contains("cluster shop", "instance pg");
+        assertThat(covey("secret list")).contains("service shop", "instance pg");
         assertThat(values("pg")).containsExactly("/run/secrets/db=hush-one", "POSTGRES_PASSWORD=hush-one");
 
         String update = "secret update db --from-file " + file("hush-two");
         assertThat(covey(update + " --plan")).contains("instance 'pg'", "cluster 'shop'");
-        assertThat(covey(update)).contains("Instance 'pg' restarts", "Cluster 'shop' rolls it out");
+        assertThat(covey(update)).contains("Instance 'pg' restarts", "The service 'shop' rolls it out");
         assertThat(values("pg")).containsExactly("/run/secrets/db=hush-two", "POSTGRES_PASSWORD=hush-two");
         assertThat(values(shop().member())).containsExactly("DB_PASSWORD=hush-two");
         assertThat(shop().version()).isEqualTo(2);

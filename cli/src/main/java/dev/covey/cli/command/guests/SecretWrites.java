@@ -131,8 +131,8 @@ public final class SecretWrites {
     private static String effect(Api.Secret.UsedBy user) {
         String name = CellFormatter.text(user.name());
         return user.kind().equals("cluster")
-                ? "Cluster '%s' rolls it out; see 'covey cluster show %s'."
-                        .formatted(name, ShellWords.lastArgument(name))
+                ? "The %1$s '%2$s' rolls it out; see 'covey %1$s show %3$s'."
+                        .formatted(CellFormatter.text(user.noun()), name, ShellWords.lastArgument(name))
                 : "Instance '%s' restarts if it is running.".formatted(name);
     }
 }

@@ -80,7 +80,7 @@ public final class SecretKind implements SettingsMapping<SecretSpec, SecretKind.
                         "Manages passwords, keys and registry logins.",
                         Column.of("Version", "version"),
                         Column.of("Changed", "changedAt", ValueFormat.DATE),
-                        Column.of("Used by", "usedBy", "{kind} {name}[ ({current:/old value})]"),
+                        Column.of("Used by", "usedBy", "{noun} {name}[ ({current:/old value})]"),
                         Column.of("Registry user", "user"),
                         Column.of("Generated", "generated").detail());
     }

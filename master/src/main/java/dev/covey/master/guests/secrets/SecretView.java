@@ -38,9 +38,10 @@ public record SecretView(
      * An elastic cluster or an instance that uses a secret.
      *
      * @param kind cluster or instance.
+     * @param noun What users call it: service, job, cluster or instance.
      * @param current False while an elastic cluster has an older value: during its roll-out, or after a roll-back.
      */
-    public record SecretUser(String kind, String id, String name, boolean current) {}
+    public record SecretUser(String kind, String noun, String id, String name, boolean current) {}
 
     /** Builds the view of a stored resource. */
     public static SecretView of(Resource<?, ?> resource, SecretSpec spec, ViewContext context) {
@@ -65,7 +66,11 @@ public record SecretView(
     }
 
     private static SecretUser user(Key key, boolean current, ViewContext context) {
+        String noun = context.resources()
+                .get(key.kind().type(), key.id())
+                .map(Resource::noun)
+                .orElse("");
         return new SecretUser(
-                key.kind().word(), key.id(), context.name(key.kind().type(), key.id()), current);
+                key.kind().word(), noun, key.id(), context.name(key.kind().type(), key.id()), current);
     }
 }
