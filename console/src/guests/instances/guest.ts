@@ -46,8 +46,8 @@ export function addressesOf({ address, status }: Instance): string[] {
 export function portsOf({ ports }: Instance): string {
   return ports
     .map(
-      ({ outside, inside, protocol }) =>
-        `${outside} → ${inside}${protocol === "udp" ? " (UDP)" : ""}`,
+      ({ address, outside, inside, protocol }) =>
+        `${address ? `${address}:` : ""}${outside} → ${inside}${protocol === "udp" ? " (UDP)" : ""}`,
     )
     .join(", ");
 }

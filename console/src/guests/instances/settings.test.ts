@@ -10,9 +10,9 @@ test("sizes are binary, and empty ones are left to the server", () => {
 });
 
 test("a port is TCP unless it says udp", () => {
-  const ports = PORT_PAIRS.parse("53:53/tcp, 53:5353/udp 80:80");
+  const ports = PORT_PAIRS.parse("53:53/tcp, 53:5353/udp 127.0.0.1:80:80");
   expect(ports.map(({ protocol }) => protocol)).toEqual(["tcp", "udp", "tcp"]);
-  expect(PORT_PAIRS.format(ports)).toBe("53:53, 53:5353/udp, 80:80");
+  expect(PORT_PAIRS.format(ports)).toBe("53:53, 53:5353/udp, 127.0.0.1:80:80");
 });
 
 test("a command keeps its words when it is shown and read again", () => {

@@ -17,25 +17,28 @@ export const DISK: typeof SIZE = {
 
 /** Published ports as Docker writes them. TCP is the default. */
 export const PORT_PAIRS: Codec<
-  readonly { outside: number; inside: number; protocol?: "tcp" | "udp" }[]
+  readonly { address?: string; outside: number; inside: number; protocol?: "tcp" | "udp" }[]
 > = {
   format: (ports) =>
     ports
       .map(
-        ({ outside, inside, protocol }) =>
-          `${outside}:${inside}${protocol === "udp" ? "/udp" : ""}`,
+        ({ address, outside, inside, protocol }) =>
+          `${address ? `${address}:` : ""}${outside}:${inside}${protocol === "udp" ? "/udp" : ""}`,
       )
       .join(", "),
   parse: (text) =>
     listOf(", ")
       .parse(text.replace(/\s*:\s*/g, ":"))
       .map((pair) => {
-        const [outside = "", ...inside] = pair.replace(/\/(tcp|udp)$/, "").split(":");
+        const parts = pair.replace(/\/(tcp|udp)$/, "").split(":");
+        const address = parts[0]?.includes(".") ? parts.shift() : undefined;
+        const [outside = "", ...inside] = parts;
         return {
+          ...(address && { address }),
           outside: parsePort(outside) ?? NaN,
           inside: parsePort(inside.join(":")) ?? NaN,
           protocol: pair.endsWith("/udp") ? "udp" : "tcp",
         };
       }),
-  error: "Pairs such as 8080:80 or 53:53/udp, with numbers from 1 to 65535.",
+  error: "Pairs such as 8080:80, 53:53/udp or 127.0.0.1:5432:5432, with numbers from 1 to 65535.",
 };

@@ -89,7 +89,7 @@ public final class ClusterSummary {
                 Column.text(
                         "Floating address",
                         "{elastic.floatingAddress}[, held by {elastic.floating.heldBy}][: {elastic.floating.problem}]"),
-                Column.of("Host ports", "elastic.hostPorts", "{outside}:{inside}/{protocol}"),
+                Column.of("Host ports", "elastic.hostPorts", "[{address}:]{outside}:{inside}/{protocol}"),
                 Column.of("Domains", "elastic.domains", "{name}[, expires {expiresAt:date}][: {why}]"),
                 Column.of("DNS name", "elastic.dnsName"),
                 Column.of("Published as", "elastic.publishedName"),

@@ -98,7 +98,7 @@ abstract class ElasticOptions {
         @Nullable
         List<String> volumes;
 
-        @ApiField({"hostPorts", "ports.inside", "ports.outside"})
+        @ApiField({"hostPorts", "ports.address", "ports.inside", "ports.outside"})
         @Option(
                 names = "--host-port",
                 paramLabel = PortArguments.LABEL,
@@ -149,7 +149,7 @@ abstract class ElasticOptions {
         @Nullable
         List<String> volumes;
 
-        @ApiField({"hostPorts", "ports.inside", "ports.outside"})
+        @ApiField({"hostPorts", "ports.address", "ports.inside", "ports.outside"})
         @Option(
                 names = "--host-port",
                 hidden = true,

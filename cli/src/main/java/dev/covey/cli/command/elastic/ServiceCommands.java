@@ -44,7 +44,9 @@ public final class ServiceCommands extends ApplicationCommands {
     private static String ports(Api.Elastic service) {
         return Stream.concat(
                         Stream.of(service.port()).filter(port -> port != 0).map(String::valueOf),
-                        service.hostPorts().stream().map(port -> port.outside() + "/" + port.protocol()))
+                        service.hostPorts().stream()
+                                .map(port -> (port.address().isEmpty() ? "" : port.address() + ":") + port.outside()
+                                        + "/" + port.protocol()))
                 .collect(Collectors.joining(", "));
     }
 

@@ -32,7 +32,7 @@ public abstract class InstanceWrites implements WriteHook {
     @Mixin
     WaitOptions waitOptions = new WaitOptions();
 
-    @ApiField({"ports", "ports.inside", "ports.outside"})
+    @ApiField({"ports", "ports.address", "ports.inside", "ports.outside"})
     @Option(
             names = "--port",
             paramLabel = PortArguments.LABEL,

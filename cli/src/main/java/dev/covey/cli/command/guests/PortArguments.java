@@ -11,9 +11,10 @@ import java.util.regex.Pattern;
 /** Reads published ports from the command line, for instances and elastic clusters. */
 public final class PortArguments {
     /** How help shows one port. */
-    public static final String LABEL = "OUT:IN[/udp]";
+    public static final String LABEL = "[IP:]OUT:IN[/udp]";
 
-    private static final Pattern PORT = Pattern.compile("([0-9]{1,5}):([0-9]{1,5})(?:/(tcp|udp))?");
+    private static final Pattern PORT =
+            Pattern.compile("(?:([0-9]+(?:\\.[0-9]+){3}):)?([0-9]{1,5}):([0-9]{1,5})(?:/(tcp|udp))?");
 
     private PortArguments() {}
 
@@ -30,11 +31,13 @@ public final class PortArguments {
         if (!parts.matches()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "%s must look like 8080:80 or 53:53/udp, not '%s'.".formatted(option, CellFormatter.quoted(value)));
+                    "%s must look like 8080:80, 53:53/udp or 127.0.0.1:5432:5432, not '%s'."
+                            .formatted(option, CellFormatter.quoted(value)));
         }
         return new Api.UpdateInstanceRequest.Port()
-                .outside(Integer.parseInt(parts.group(1)))
-                .inside(Integer.parseInt(parts.group(2)))
-                .protocol(parts.group(3));
+                .address(parts.group(1))
+                .outside(Integer.parseInt(parts.group(2)))
+                .inside(Integer.parseInt(parts.group(3)))
+                .protocol(parts.group(4));
     }
 }

@@ -123,7 +123,7 @@ public final class InstanceKind {
                         Column.of("Size", "flavorName")
                                 .orElse("{guest.cpuMillis:cores} CPU, {guest.memoryBytes:capacity}"),
                         Column.of("Address", "status.applied.addresses").orElse("{address}"),
-                        Column.of("Ports", "ports", "{outside}:{inside}/{protocol}"),
+                        Column.of("Ports", "ports", "[{address}:]{outside}:{inside}/{protocol}"),
                         Column.of("Last exit", "status.lastExit", "{reason}[ ({code})]"),
                         Column.of("Why", "status.why").orElse("After restart: {status.applied.afterRestart}"),
                         Column.of("Exited", "status.lastExit", "{at:date}[: {message}]")
