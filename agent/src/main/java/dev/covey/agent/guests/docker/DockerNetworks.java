@@ -119,6 +119,7 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
             return name;
         }
         PrivateSubnet range = PrivateSubnet.parse(attachment.getRange());
+        deleteAbandoned(docker, range);
         if (docker.isPodman()) {
             ObjectNode network = podmanBridge(name);
             network.putObject("options").put("mtu", MTU);
@@ -144,6 +145,21 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
         return name;
     }
 
+    /**
+     * Deletes a network with this range that an earlier node on this machine has left, unless a container uses it.
+     * Every cluster starts with the same range, so it would keep a reinstalled server from running anything.
+     */
+    private void deleteAbandoned(DockerConnection docker, PrivateSubnet range) throws IOException {
+        for (JsonNode network : docker.request("GET", "/networks").json()) {
+            String name = network.required("Name").asString();
+            if (!network.path("Labels").path(DockerEngine.NODE).asString(node).equals(node)
+                    && network.at("/IPAM/Config/0/Subnet").asString("").equals(range.toString())
+                    && !used(docker.request("GET", "/containers/json")).contains(name)) {
+                docker.request("DELETE", "/networks/" + name).send();
+            }
+        }
+    }
+
     /** Docker 28 has version 1.48 of the API. Docker 27 refuses the option that it needs. */
     private static boolean isDocker28(DockerConnection docker) throws IOException {
         String version = docker.request("GET", "/_ping").responseHeader("Api-Version");
@@ -165,7 +181,7 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
 
     /** Deletes the networks that no container uses. */
     synchronized void prune(DockerConnection docker) throws IOException {
-        Set<String> used = used(docker);
+        Set<String> used = used(docker.containersOf(node));
         for (JsonNode network : docker.request("GET", "/networks").json()) {
             String name = network.required("Name").asString();
             if (node.equals(network.path("Labels").path(DockerEngine.NODE).asString("")) && !used.contains(name)) {
@@ -180,8 +196,8 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     }
 
     /** Includes stopped containers: Docker would delete their network and then fail to start them. */
-    private Set<String> used(DockerConnection docker) throws IOException {
-        return docker.containersOf(node)
+    private static Set<String> used(EngineRequest containers) throws IOException {
+        return containers
                 .query("all", true)
                 .json()
                 .valueStream()
