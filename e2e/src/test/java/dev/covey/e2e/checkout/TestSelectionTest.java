@@ -87,10 +87,12 @@ final class TestSelectionTest {
                         "dev.covey.master.wiring.ClaimPairsTest",
                         "dev.covey.master.wiring.ClaimsTest",
                         "dev.covey.master.wiring.ComposeFileTest",
+                        "dev.covey.master.wiring.ComposeReferenceTest",
                         "dev.covey.master.wiring.DataLossTest",
                         "dev.covey.master.wiring.DestinationFieldsTest",
                         "dev.covey.master.wiring.DerivedCommandsTest",
                         "dev.covey.master.wiring.SecretCommandsTest",
+                        "dev.covey.master.wiring.ServicesAndJobsTest",
                         "dev.covey.master.wiring.VolumeSettingsTest",
                         "dev.covey.master.wiring.WorkerTrustTest",
                         "dev.covey.master.wiring.WorkloadPlansTest");

@@ -129,7 +129,7 @@ final class SecretCommandsTest {
 
         covey("cluster update shop --max 2");
         assertThat(values(shop().member())).containsExactly("DB_PASSWORD=hush-one");
-        assertThat(covey("secret show db")).contains("cluster shop (old value)");
+        assertThat(covey("secret show db")).contains("service shop (old value)");
 
         covey("cluster rollout shop --no-wait");
         assertThat(values(shop().member())).containsExactly("DB_PASSWORD=hush-two");
