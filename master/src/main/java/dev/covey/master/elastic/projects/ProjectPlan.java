@@ -17,9 +17,11 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
+import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.SecretBinding;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.VolumeMount;
@@ -201,6 +203,13 @@ final class ProjectPlan {
                     .equals(service.settings().path("hostname").asString(""))) {
                 notes.add("The host name of '%s' stays only an alias, as in Covey 0.1.0.".formatted(service.name()));
             }
+            spec.member().setting().secrets().stream()
+                    .map(SecretBinding::secret)
+                    .distinct()
+                    .filter(id -> !target.owned(after).secrets().contains(id))
+                    .flatMap(id -> after.get(GuestKinds.SECRET, id).stream())
+                    .forEach(secret -> notes.add(
+                            "Service '%s' gets the cluster's secret '%s'.".formatted(service.name(), secret.name())));
         }
         Set<String> mounted = target.definition().volumes().stream()
                 .map(volume -> target.volumeId(after, volume.key()))
@@ -250,8 +259,8 @@ final class ProjectPlan {
         return takenVolumes().findAny().isPresent();
     }
 
-    private Stream<Resource<VolumeSpec, VolumeStatus>> takenVolumes() {
-        Set<String> mounted = was.services().values().stream()
+    private Set<String> mountedBefore() {
+        return was.services().values().stream()
                 .flatMap(id -> before
                         .get(ElasticKinds.ELASTIC_CLUSTER, id)
                         .flatMap(service -> service.spec().definition().member().onWorker())
@@ -259,6 +268,10 @@ final class ProjectPlan {
                 .flatMap(template -> template.options().volumes().stream())
                 .map(VolumeMount::volume)
                 .collect(Collectors.toSet());
+    }
+
+    private Stream<Resource<VolumeSpec, VolumeStatus>> takenVolumes() {
+        Set<String> mounted = mountedBefore();
         return target.owned(changes.resources()).volumes().values().stream()
                 .filter(volume -> !was.owns(volume.id()) && !mounted.contains(volume.id()))
                 .flatMap(volume -> before.get(GuestKinds.VOLUME, volume.id()).stream());
@@ -292,6 +305,14 @@ final class ProjectPlan {
                 .forEach(volume -> sentences.add(
                         "Volume '%s' exists and belongs to no project. This deploy takes it over, with its data."
                                 .formatted(volume.name())));
+        target.definition().volumes().stream()
+                .filter(VolumeDefinition::external)
+                .flatMap(volume -> before.named(GuestKinds.VOLUME, volume.name()).stream())
+                .filter(volume -> !was.owns(volume.id()) && !mountedBefore().contains(volume.id()))
+                .forEach(volume -> ProjectSpec.owning(before, volume.id())
+                        .ifPresent(owner -> sentences.add(
+                                "Volume '%s' belongs to project '%s'. This deploy lets '%s' read its data."
+                                        .formatted(volume.name(), owner.name(), order.name()))));
         return sentences;
     }
 

@@ -79,6 +79,23 @@ final class ProjectOwnershipTest {
     }
 
     @Test
+    void aPlanNamesWhatAProjectReadsOfOthers() {
+        cluster.deploy("shop", DATABASE.formatted("db", "data", "{}"));
+        cluster.write("POST secrets {'name': 'key', 'value': 'hush'}");
+        var peek = definition("""
+                services: {web: {image: a, volumes: ["data:/d:ro"], secrets: [key]}}
+                volumes: {data: {name: shop-data, external: true}}
+                secrets: {key: {external: true}}
+                """);
+
+        var plan = succeeded(send(cluster.root, "peek:plan", peek, SOURCE));
+
+        assertThat(plan.path("destroys").toString()).contains("Volume 'shop-data' belongs to project 'shop'");
+        assertThat(plan.path("notes").toString()).contains("gets the cluster's secret 'key'");
+        assertThat(send(cluster.root, "peek:deploy", peek, SOURCE).status()).isEqualTo(409);
+    }
+
+    @Test
     void theVolumeOfAnotherProjectCannotBeWrittenThroughItsId() {
         cluster.deploy("shop", DATABASE.formatted("db", "data", "{}"));
         String id = cluster.resources().find(GuestKinds.VOLUME, "shop-data").id();
