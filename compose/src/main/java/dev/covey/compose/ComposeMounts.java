@@ -205,6 +205,11 @@ final class ComposeMounts {
                 at.warn("mounts the file %s read-only, as a part of the version. To write to it, mount its folder."
                         .formatted(entry.source()));
             }
+            if (project.source().isPrivate(path)) {
+                at.warn(
+                        "lets every user in the container read %s. If a program insists on the file's owner and mode, mount its folder for writing."
+                                .formatted(entry.source()));
+            }
             addFile(entry.target(), path, at);
         } else if (project.source().typeOf(path) == PathType.MISSING && looksLikeFile(path)) {
             at.refuse("names the file %s, which does not exist.".formatted(entry.source()));

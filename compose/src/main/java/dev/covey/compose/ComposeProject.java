@@ -75,8 +75,10 @@ public final class ComposeProject {
         this.findings = findings;
         this.directory = files.getFirst().resolveSibling("");
         this.loader = new ComposeLoader(source, directory);
-        ComposeVariables variables =
-                loader.withFile(new ComposeVariables(source::variable, this::replaced), directory.resolve(".env"));
+        ComposeVariables variables = withEnvFiles(new ComposeVariables(source::variable, this::replaced));
+        if (variables.get("COMPOSE_FILE").isPresent()) {
+            findings.warn("COMPOSE_FILE", "The variable COMPOSE_FILE is ignored. Name its files with -f.");
+        }
         Optional<String> given =
                 chosenName.or(() -> variables.get("COMPOSE_PROJECT_NAME")).filter(text -> !text.isEmpty());
         // The files may use the project's name as a variable, so they are read once to find that name.
@@ -119,6 +121,20 @@ public final class ComposeProject {
         }
     }
 
+    /** Each of the files in COMPOSE_ENV_FILES overrides those before it. They take the place of .env. */
+    private ComposeVariables withEnvFiles(ComposeVariables environment) {
+        String named = environment.get("COMPOSE_ENV_FILES").orElse("");
+        if (named.isEmpty()) {
+            return loader.withFile(environment, directory.resolve(".env"));
+        }
+        ComposeVariables variables = environment;
+        for (String name : List.of(named.split(",", -1)).reversed()) {
+            Path file = directory.resolve(name).normalize();
+            variables = variables.withDefaults(variables.parse(file, loader.text(file, ComposeVariables.MAX_LENGTH)));
+        }
+        return variables;
+    }
+
     private void replaced(String variable, Optional<String> value) {
         value.ifPresentOrElse(
                 hiddenValues::add,
@@ -145,7 +161,9 @@ public final class ComposeProject {
         root.get(ComposeExtension.KEY)
                 .require(!root.get(ComposeExtension.KEY).isSet(), "belongs into a service or a volume.");
         if (services.isEmpty() || services.size() > ProjectDefinition.MAX_SERVICES) {
-            root.get("services").refuse("must have 1 to %d services.".formatted(ProjectDefinition.MAX_SERVICES));
+            root.get("services")
+                    .refuse("must have 1 to %d services, not counting those of other profiles than --profile names."
+                            .formatted(ProjectDefinition.MAX_SERVICES));
             services.clear();
         }
         services.values().stream()

@@ -33,6 +33,11 @@ public interface ComposeSource {
     /** Returns what is at a path, after following symlinks. */
     PathType typeOf(Path path);
 
+    /** Returns whether a file exists and only its owner or its group may read it. */
+    default boolean isPrivate(Path file) {
+        return false;
+    }
+
     /**
      * Returns the content of a file; empty if it is larger than {@code maxBytes} or is not text in UTF-8.
      *

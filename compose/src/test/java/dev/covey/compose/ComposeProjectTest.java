@@ -192,4 +192,15 @@ final class ComposeProjectTest {
         assertThat(read.redacted("login hush-hush")).isEqualTo("login (hidden)");
         assertThat(read + " " + read.definition()).doesNotContain("hush");
     }
+
+    @Test
+    void namedFilesOfVariablesReplaceTheUsualOne() {
+        var service = project.with(".env", "A=usual\nC=usual")
+                .with("one.env", "A=one\nB=one")
+                .with("two.env", "B=two")
+                .withVariable("COMPOSE_ENV_FILES", "one.env,two.env")
+                .service("hostname: '$A-$B-${C:-none}'");
+
+        assertThat(service.settings().path("hostname").asString()).isEqualTo("one-two-none");
+    }
 }

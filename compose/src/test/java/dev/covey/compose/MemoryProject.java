@@ -18,6 +18,13 @@ final class MemoryProject implements ComposeSource {
 
     private final Map<Path, String> files = new TreeMap<>();
     private final Set<String> volumes = new HashSet<>();
+    private final Map<String, String> environment = new TreeMap<>(Map.of("HOME", "/home/anna"));
+
+    /** Sets a variable of the user's environment. */
+    MemoryProject withVariable(String name, String value) {
+        environment.put(name, value);
+        return this;
+    }
 
     /** Adds a file, given its path relative to the project. */
     MemoryProject with(String path, String text) {
@@ -59,7 +66,7 @@ final class MemoryProject implements ComposeSource {
 
     @Override
     public Optional<String> variable(String name) {
-        return Optional.of("/home/anna").filter(_ -> name.equals("HOME"));
+        return Optional.ofNullable(environment.get(name));
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -79,6 +80,15 @@ final class LocalProject implements ComposeSource, AutoCloseable {
         }
         String[] entries = path.toFile().list();
         return entries != null && entries.length == 0 ? PathType.EMPTY_DIRECTORY : PathType.DIRECTORY;
+    }
+
+    @Override
+    public boolean isPrivate(Path file) {
+        try {
+            return !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+        } catch (IOException e) {
+            return false; // reading it will fail with a better message
+        }
     }
 
     @Override

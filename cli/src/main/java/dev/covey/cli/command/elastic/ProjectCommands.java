@@ -23,10 +23,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,6 +75,34 @@ public final class ProjectCommands {
         @Option(names = "--build", description = "Build also the services that have both a build and an image to pull.")
         boolean build;
 
+        @Option(
+                names = "--profile",
+                paramLabel = "NAME",
+                description = "Deploy also the services of this profile. Repeatable. Defaults to COMPOSE_PROFILES.")
+        List<String> profiles = new ArrayList<>();
+
+        @Option(
+                names = "--env-file",
+                paramLabel = "FILE",
+                description = "File with variables, instead of .env. Repeatable; each overrides those before it.")
+        List<Path> envFiles = new ArrayList<>();
+
+        /** Docker Compose has a variable for each of these options. */
+        Map<String, String> environment() {
+            Map<String, String> variables = new HashMap<>(System.getenv());
+            if (!profiles.isEmpty()) {
+                variables.put("COMPOSE_PROFILES", String.join(",", profiles));
+            }
+            if (!envFiles.isEmpty()) {
+                variables.put(
+                        "COMPOSE_ENV_FILES",
+                        envFiles.stream()
+                                .map(file -> file.toAbsolutePath().toString())
+                                .collect(Collectors.joining(",")));
+            }
+            return variables;
+        }
+
         SequencedMap<Path, String> texts() {
             List<Path> named = files.isEmpty() ? List.of(Path.of("")) : files;
             SequencedMap<Path, String> texts = new LinkedHashMap<>();
@@ -107,9 +138,10 @@ public final class ProjectCommands {
             @Mixin OperationFollower follow,
             @Mixin ConfirmOption confirm,
             @Option(names = "--plan", description = "Show the differences and change nothing.") boolean plan) {
-        ProjectFiles files = new ProjectFiles(compose.readable);
-        var choices =
-                new ProjectDeployer.DeployChoices(Optional.ofNullable(compose.name), compose.build, System.getenv());
+        ProjectFiles files = new ProjectFiles(Stream.concat(compose.readable.stream(), compose.envFiles.stream())
+                .toList());
+        var choices = new ProjectDeployer.DeployChoices(
+                Optional.ofNullable(compose.name), compose.build, compose.environment());
         try (var deployer = new ProjectDeployer(compose.texts(), files, choices, options.client(), options.output())) {
             if (plan) {
                 deployer.printPlan();
