@@ -190,7 +190,7 @@ final class ProjectRollout {
             case COMPLETE -> isServing(name, service, spec, resources);
             case RELEASING, PROGRESSING, SUPERSEDED -> waiting(name, status.message());
             case FAILED ->
-                released && !hasWaited(service, FIRST_CRASHES_END)
+                (released && !hasWaited(service, FIRST_CRASHES_END))
                         ? waiting(name, status.message())
                         : fail(name, service, status);
             case ROLLED_BACK, BLOCKED, PAUSED, DEFERRED -> fail(name, service, status);
