@@ -94,7 +94,7 @@ final class ServedGuests implements AutoCloseable {
                 commands,
                 new BlobStore(Path.of("target", "images", IdGenerator.secure().id())));
         var pull = new ImagePullJob(images, ScriptCommandParser.SEALS::open, Clock.system());
-        var rollout = new RolloutJob(broker, clock, clock::instant, pause);
+        var rollout = new RolloutJob(broker, clock, clock, pause);
         List<OperationJob> jobs = new ArrayList<>(List.of(
                 new SnapshotJob(images, pause),
                 pull,

@@ -18,29 +18,6 @@ final class UpgradedProject {
     /** The last argument of the project's processes, as a pattern for pgrep that does not match its own shell. */
     static final String PROCESSES = "-r [n]otes-";
 
-    private static final String FILES = """
-            mkdir /root/notes && cd /root/notes && cat >compose.yaml <<'END'
-            services:
-              db:
-                image: %1$s
-                command: httpd -f -p 80 -h /data -r notes-db
-                hostname: store
-                stop_grace_period: 1s
-                volumes: ["data:/data"]
-                x-covey: {login: registry}
-              web:
-                image: %1$s
-                command: httpd -f -p 80 -h /www -r notes-web
-                hostname: front
-                stop_grace_period: 1s
-                volumes: ["./motd:/www/motd:ro"]
-                depends_on: [db]
-                x-covey: {login: registry}
-            volumes:
-              data: {x-covey: {bytes: 300MiB}}
-            END
-            """;
-
     private static final String IN_DB = "covey instance exec notes-db-1 -- sh -c '%s'";
 
     private final UpgradeLab lab;
@@ -60,7 +37,28 @@ final class UpgradedProject {
     void create() {
         LabHost registry = workers.getLast();
         PodmanSetup.image(registry, "/root/web.tar");
-        master.run(FILES.formatted(PodmanSetup.registry(registry, "/root/web.tar", "its-secret")));
+        master.run("""
+                mkdir /root/notes && cd /root/notes && cat >compose.yaml <<'END'
+                services:
+                  db:
+                    image: %1$s
+                    command: httpd -f -p 80 -h /data -r notes-db
+                    hostname: store
+                    stop_grace_period: 1s
+                    volumes: ["data:/data"]
+                    x-covey: {login: registry}
+                  web:
+                    image: %1$s
+                    command: httpd -f -p 80 -h /www -r notes-web
+                    hostname: front
+                    stop_grace_period: 1s
+                    volumes: ["./motd:/www/motd:ro"]
+                    depends_on: [db]
+                    x-covey: {login: registry}
+                volumes:
+                  data: {x-covey: {bytes: 300MiB}}
+                END
+                """.formatted(PodmanSetup.registry(registry, "/root/web.tar", "its-secret")));
         lab.run(master, "covey node update %s --label image-pulls=trusted".formatted(registry.name()));
         lab.run(master, "covey secret create registry --user ci --from-file - <<<its-secret");
         apply("first");

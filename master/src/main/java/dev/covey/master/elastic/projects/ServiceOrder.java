@@ -39,8 +39,9 @@ record ServiceOrder(ProjectTarget target, Resources resources) {
         }
         SequencedMap<String, List<ServiceDependency>> sorted = new LinkedHashMap<>();
         while (!all.isEmpty()) {
-            String next = all.keySet().stream()
-                    .filter(name -> all.get(name).stream().allMatch(need -> sorted.containsKey(need.service())))
+            String next = all.entrySet().stream()
+                    .filter(each -> each.getValue().stream().allMatch(need -> sorted.containsKey(need.service())))
+                    .map(Map.Entry::getKey)
                     .findFirst()
                     .orElseThrow(() -> CommandPreconditions.conflict(
                             "no_order",
