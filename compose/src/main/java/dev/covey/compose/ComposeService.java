@@ -124,6 +124,9 @@ final class ComposeService {
         ComposeEnvironment.of(definition, project).forEach(settings.putObject("environment")::put);
         networks.translate(name, definition, settings);
         ComposePorts.translate(project, definition, settings, networks.isInternal(name));
+        if (!job && isServer()) {
+            settings.put("restartPolicy", "always");
+        }
         ComposeMounts mounts = new ComposeMounts(project, name, definition);
         mounts.tmpfs().forEach(settings.putArray("tmpfs")::add);
         ComposeValue replicas = replicas(definition);
@@ -257,6 +260,14 @@ final class ComposeService {
                 value.warn("keeps standard input open, but gives the container no terminal.");
             }
         }
+    }
+
+    /** A server that exits with 0 has not completed anything. A deploy must not replace a working version with it. */
+    private boolean isServer() {
+        return settings.has("port")
+                || settings.has("hostPorts")
+                || (!settings.path("healthCommand").asString(HealthCommand.NONE).equals(HealthCommand.NONE)
+                        && !definition.get("restart").isSet());
     }
 
     private void readRestart(ComposeValue value) {

@@ -32,6 +32,8 @@ final class ComposeProjectTest {
             user: anna                                 | /restartPolicy          | onFailure
             restart: "no"                              | /restartPolicy          | onFailure
             restart: unless-stopped                    | /restartPolicy          | always
+            ports: ["80"]                              | /restartPolicy          | always
+            healthcheck: {test: "true"}                | /restartPolicy          | always
             healthcheck: {test: [CMD, ping, web]}      | /aliases/0              | web
             x-covey: {memoryBytes: 1GB}                | /memoryBytes            | 1000000000
             """)

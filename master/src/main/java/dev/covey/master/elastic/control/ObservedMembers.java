@@ -171,9 +171,10 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 .map(healthy -> healthy ? Presence.HEALTHY : Presence.SILENT);
     }
 
-    /** A member that has done its work needs neither a replacement nor a rollback. */
+    /** A member that has done its work needs neither a replacement nor a rollback. One with a port has work left. */
     private static boolean hasCompleted(Resource<InstanceSpec, InstanceStatus> instance) {
         return instance.status()
+                .filter(_ -> instance.spec().ports().isEmpty())
                 .filter(status ->
                         status.hasCompleted(instance.spec(), instance.meta().generation()))
                 .isPresent();

@@ -227,6 +227,10 @@ final class ProjectRollout {
                     || hasRun(name, service);
         }
         logRelease(name, service, state);
+        if (ProjectPlan.hasCompleted(resources, service.id())) {
+            job.log(name + ": It has exited with 0, and is not started again.");
+            return true;
+        }
         String late = direction == Direction.FORWARD && spec.shape().hasWorkerBalancers()
                 ? owner.rollouts().awaitBalancers(job, service.id())
                 : "";

@@ -193,12 +193,7 @@ public record ProjectView(
         ElasticState state =
                 ElasticState.of(resources.view(), cluster.id()).orElseGet(() -> ElasticState.first(spec.initialSize()));
         var members = ProjectPlan.members(resources, cluster.id()).toList();
-        boolean completed = !members.isEmpty()
-                && members.stream()
-                        .allMatch(member -> member.status()
-                                .filter(status -> status.hasCompleted(
-                                        member.spec(), member.meta().generation()))
-                                .isPresent());
+        boolean completed = ProjectPlan.hasCompleted(resources, cluster.id());
         return new ProjectService(
                 name,
                 cluster.id(),
