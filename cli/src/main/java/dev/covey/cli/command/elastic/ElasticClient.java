@@ -147,12 +147,19 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
         if (!size.matches("[1-9][0-9]{0,2}|auto")) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "The size must be a number or auto, not '%s'.".formatted(CellFormatter.quoted(size)));
+                    "The size must be a number from 1 to 999 or auto, not '%s'.".formatted(CellFormatter.quoted(size)));
         }
         int fixed = size.equals("auto") ? 0 : Integer.parseInt(size);
+        var request = new Api.UpdateClusterRequest().fixedSize(fixed);
+        // A service that does not scale automatically has no bounds that its user has chosen.
+        if (fixed > 0
+                && noun.equals("service")
+                && elastic().minSize() == elastic().maxSize()) {
+            request.minSize(fixed).maxSize(fixed);
+        }
         options.output()
                 .done(
-                        options.client().patch(path, new Api.UpdateClusterRequest().fixedSize(fixed)),
+                        options.client().patch(path, request),
                         fixed == 0
                                 ? title() + " scales automatically."
                                 : "%s is scaling to %s.".formatted(title(), PluralForms.count(fixed, "instance")));
