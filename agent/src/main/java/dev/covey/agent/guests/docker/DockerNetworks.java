@@ -146,13 +146,13 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     }
 
     /**
-     * Deletes a network with this range that an earlier node on this machine has left, unless a container uses it.
+     * Deletes an earlier network of Covey with this range, also that of an earlier node, unless a container uses it.
      * Every cluster starts with the same range, so it would keep a reinstalled server from running anything.
      */
     private void deleteAbandoned(DockerConnection docker, PrivateSubnet range) throws IOException {
         for (JsonNode network : docker.request("GET", "/networks").json()) {
             String name = network.required("Name").asString();
-            if (!network.path("Labels").path(DockerEngine.NODE).asString(node).equals(node)
+            if (network.path("Labels").has(DockerEngine.NODE)
                     && network.at("/IPAM/Config/0/Subnet").asString("").equals(range.toString())
                     && !used(docker.request("GET", "/containers/json")).contains(name)) {
                 docker.request("DELETE", "/networks/" + name).send();
