@@ -153,7 +153,10 @@ public final class ProjectCommands {
                 options.output().done(deployer.plan(), "Nothing was changed.");
             } else {
                 var _ = deployer.deploy(
-                        losses -> confirm.askToDestroy(options, losses),
+                        losses -> {
+                            losses.forEach(loss -> options.output().note("! " + CellFormatter.safe(loss)));
+                            confirm.ask("Deploy it anyway");
+                        },
                         operation -> await(options, follow, operation));
             }
         }
@@ -395,7 +398,10 @@ public final class ProjectCommands {
                                 new Api.RestoreProjectRequest().backup(backup).repository(repository)));
     }
 
-    @Command(name = "delete", description = "Deletes a project. Its volumes stay unless you ask.")
+    @Command(
+            name = "delete",
+            description =
+                    "Deletes a project. Its volumes stay unless you ask. Data in an image's VOLUME without a volume is deleted.")
     void delete(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
@@ -404,9 +410,10 @@ public final class ProjectCommands {
             @Option(names = "--volumes", description = "Delete its volumes too, with all their data.")
                     boolean volumes) {
         confirm.ask("Delete project '%s'".formatted(get(options, name).name()));
-        await(
-                options,
-                follow,
-                confirm.client(options).delete(ApiRequests.of(ALL, name) + (volumes ? "?volumes=true" : "")));
+        var client = options.client().confirmingWith(losses -> {
+            options.output().warnOfLosses(losses);
+            confirm.ask("Destroy this data");
+        });
+        await(options, follow, client.delete(ApiRequests.of(ALL, name) + (volumes ? "?volumes=true" : "")));
     }
 }

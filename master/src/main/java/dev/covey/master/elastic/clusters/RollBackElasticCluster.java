@@ -14,6 +14,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.json.Json;
 import java.util.List;
@@ -47,6 +48,10 @@ public record RollBackElasticCluster(
         ElasticSpec current = ElasticSpec.of(
                         context.resources().require(CoreKinds.CLUSTER, cluster).spec())
                 .orElseThrow();
+        ProjectSpec.owning(context.resources(), cluster).ifPresent(project -> {
+            throw ChangeElasticCluster.ownedBy(
+                    context.resources().require(CoreKinds.CLUSTER, cluster).name(), project.name());
+        });
         ClusterVersion target = new VersionHistory(context.resources().view(), cluster)
                 .list().stream()
                         .filter(each -> version.map(number -> number == each.number())

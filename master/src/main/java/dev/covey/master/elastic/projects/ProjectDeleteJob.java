@@ -114,7 +114,7 @@ public record ProjectDeleteJob(JobCommandRunner steps, Consumer<Duration> pause,
                 .filter(_ -> !asked.volumes())
                 .map(Resource::name)
                 .toList();
-        return "Project '%s' is deleted.%s"
+        return "Project '%s' is deleted. Its containers end within their stop_grace_period.%s"
                 .formatted(
                         asked.project(),
                         kept.isEmpty() ? "" : " These volumes stay: %s.".formatted(String.join(", ", kept)));
@@ -130,13 +130,16 @@ public record ProjectDeleteJob(JobCommandRunner steps, Consumer<Duration> pause,
     }
 
     /** A network stays if something outside the project has joined it. */
-    private static void deleteRest(ChangeSequence changes, Parameters asked) {
+    static void deleteRest(ChangeSequence changes, Parameters asked) {
         Resources resources = changes.resources();
         var project = resources.require(ElasticKinds.PROJECT, asked.id());
         volumesOf(resources, project.spec())
                 .filter(_ -> asked.volumes())
                 .toList()
                 .forEach(volume -> changes.add(new DeleteVolume(volume.id())));
+        if (!asked.volumes()) {
+            KeptVolumes.mark(changes, project);
+        }
         TransactionBuilder builder = changes.context()
                 .newTransaction()
                 .delete(project)

@@ -300,6 +300,7 @@ final class ProjectPlan {
                             .formatted(order.name()));
         }
         takenVolumes()
+                .filter(volume -> !KeptVolumes.isFrom(volume, order.source()))
                 .filter(volume -> PlacedVolume.of(before, volume).location().provisioned()
                         || volume.spec().holdsData())
                 .forEach(volume -> sentences.add(
@@ -355,5 +356,16 @@ final class ProjectPlan {
                         .owner()
                         .filter(owner -> owner.isMember() && owner.cluster().equals(service))
                         .isPresent());
+    }
+
+    /** Returns whether all instances of the service with this id have exited with 0, and stay stopped. */
+    static boolean hasCompleted(Resources resources, String service) {
+        var members = members(resources, service).toList();
+        return !members.isEmpty()
+                && members.stream()
+                        .allMatch(member -> member.status()
+                                .filter(status -> status.hasCompleted(
+                                        member.spec(), member.meta().generation()))
+                                .isPresent());
     }
 }

@@ -96,7 +96,9 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
             named.ifPresent(this::requireNotForeign);
             return named;
         }
-        return named.filter(found -> ProjectSpec.owning(resources, found.id()).isEmpty() && !isUsedElsewhere(found));
+        return KeptVolumes.find(resources, target.name(), volume.key())
+                .or(() -> named)
+                .filter(found -> ProjectSpec.owning(resources, found.id()).isEmpty() && !isUsedElsewhere(found));
     }
 
     private boolean isUsedElsewhere(Resource<VolumeSpec, VolumeStatus> volume) {

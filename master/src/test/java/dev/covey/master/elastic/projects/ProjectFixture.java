@@ -146,17 +146,17 @@ final class ProjectFixture implements AutoCloseable {
         Map<String, String> images = new TreeMap<>(order.images());
         order.pulls().forEach((service, pull) -> images.put(service, pulled(pull.name())));
         List<ProjectTarget> begun = new ArrayList<>();
-        commit(order, changes -> begun.add(order.begin(changes, operation.id(), images, api.images, seals)));
+        commit(order.id(), changes -> begun.add(order.begin(changes, operation.id(), images, api.images, seals)));
         ProjectTarget target = begun.getLast();
         var steps = new DeploySteps(target, seals);
         written.clear();
         written.addAll(new ServiceOrder(target, resources()).waits(true).keySet());
         written.forEach(name -> commit(
-                order,
+                order.id(),
                 changes ->
                         steps.write(changes, target.definition().service(name).orElseThrow())));
         target.owned(resources()).services().values().forEach(this::prove);
-        commit(order, steps::cleanUp);
+        commit(order.id(), steps::cleanUp);
         ProjectVersion version =
                 ProjectVersion.list(api.store.view(), order.id()).getFirst();
         seed.commit(transaction().put(version.row(order.id()), version.withPhase(DeployPhase.DEPLOYED)))
@@ -166,12 +166,24 @@ final class ProjectFixture implements AutoCloseable {
                         new OperationStatus(OperationStatus.State.SUCCEEDED, 1, List.of(), List.of(), ""));
     }
 
-    private void commit(DeployOrder order, Consumer<ChangeSequence> work) {
+    /** Takes the steps that delete a project and keep its volumes. */
+    void delete(String name) {
+        String id = resources().find(ElasticKinds.PROJECT, name).id();
+        var nothing = new ProjectDefinition(List.of(), List.of());
+        commit(
+                id,
+                new DeploySteps(
+                                new ProjectTarget(id, name, nothing, Map.of(), Optional.empty(), Optional.empty()),
+                                seals)::cleanUp);
+        commit(id, changes -> ProjectDeleteJob.deleteRest(changes, new ProjectDeleteJob.Parameters(name, id, false)));
+    }
+
+    private void commit(String project, Consumer<ChangeSequence> work) {
         String key = ids.id();
         var _ = commands.run(
                         new CommandActor("test", AccessRole.ADMIN),
                         new IdempotencyKey(key, Json.utf8(key)),
-                        ProjectPlan.command("deploy", order.id(), "", work))
+                        ProjectPlan.command("deploy", project, "", work))
                 .toCompletableFuture()
                 .join();
     }

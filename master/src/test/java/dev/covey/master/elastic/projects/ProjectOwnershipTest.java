@@ -108,6 +108,20 @@ final class ProjectOwnershipTest {
     }
 
     @Test
+    void aProjectFindsTheVolumeThatItHasLeftWhateverItsName() {
+        String yaml = DATABASE.formatted("db", "data", "{}");
+        cluster.deploy("shop", yaml);
+        String volume = cluster.resources().find(GuestKinds.VOLUME, "shop-data").id();
+        cluster.write("PATCH volumes/shop-data {'name': 'shop-data-2'}");
+        cluster.write("POST volumes {'name': 'shop-data', 'bytes': 1073741824}");
+        cluster.delete("shop");
+
+        cluster.deploy("shop", yaml);
+
+        assertThat(cluster.project("shop").owns(volume)).isTrue();
+    }
+
+    @Test
     void aProjectRunsOneOperationAtATime() {
         succeeded(cluster.ask("shop", "services: {web: {image: a}}"));
 

@@ -145,7 +145,7 @@ final class ProjectTokensTest {
 
         assertThat(refused.code()).as(refused.text()).isEqualTo("token_scope");
         assertThat(send(token, "shop:plan", definition(yaml), "ci").code()).isEqualTo("token_scope");
-        cluster.deploy("shop", yaml);
+        cluster.carryOut(send(cluster.root, "shop:deploy?destroyData=true", definition(yaml), ProjectFixture.SOURCE));
         cluster.carryOut(ask(yaml));
     }
 
