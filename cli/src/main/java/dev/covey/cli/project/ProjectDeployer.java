@@ -161,7 +161,8 @@ public final class ProjectDeployer implements AutoCloseable {
     private static boolean hasVolume(ApiClient client, String project, String key) {
         try {
             return Api.Project.of(client.get(ApiRequests.of("projects", project))).volumes().stream()
-                    .anyMatch(volume -> volume.key().equals(key));
+                    .anyMatch(volume ->
+                            volume.key().equals(key) && !volume.nodeName().isEmpty());
         } catch (CliException e) {
             if (e.exit() != ExitCode.NOT_FOUND) {
                 throw e;

@@ -21,9 +21,12 @@ import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.DomainSpec;
 import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.elastic.ProjectDefinition.FileDefinition;
+import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceOptions;
+import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
@@ -257,8 +260,29 @@ public record ProjectBackupJob(JobDependencies jobs) implements OperationJob {
         version.images()
                 .forEach((service, id) -> digests.put(
                         service, resources.require(GuestKinds.IMAGE, id).spec().digest()));
-        List<SavedImage> images = Stream.concat(
-                        digests.keySet().stream().map(version.images()::get), version.archives().stream())
+        // A volume that is on no worker yet has no part, but the folder that it will start with.
+        Map<String, Resource<ImageSpec, NoStatus>> seeds = new TreeMap<>();
+        target.owned(resources)
+                .volumes()
+                .forEach((key, volume) ->
+                        resources.get(GuestKinds.IMAGE, volume.seed()).ifPresent(seed -> seeds.put(key, seed)));
+        parts.forEach(part -> part.volumes().forEach(volume -> seeds.remove(volume.key())));
+        ProjectDefinition definition = target.definition()
+                .withVolumes(target.definition().volumes().stream()
+                        .map(volume -> new VolumeDefinition(
+                                volume.key(),
+                                volume.name(),
+                                volume.external(),
+                                Optional.ofNullable(seeds.get(volume.key()))
+                                        .map(seed -> seed.spec().digest())
+                                        .orElse(""),
+                                volume.settings()))
+                        .toList());
+        List<SavedImage> images = Stream.of(
+                        digests.keySet().stream().map(version.images()::get),
+                        version.archives().stream(),
+                        seeds.values().stream().map(Resource::id))
+                .flatMap(ids -> ids)
                 .distinct()
                 .map(id -> resources.require(GuestKinds.IMAGE, id))
                 .map(image -> new SavedImage(image.name(), image.spec()))
@@ -282,7 +306,7 @@ public record ProjectBackupJob(JobDependencies jobs) implements OperationJob {
                 .services()
                 .forEach((name, id) ->
                         new SiteDirectory(resources).domainsOf(id).forEach(domain -> domains.add(saved(name, domain))));
-        return new ProjectBundle(ProjectBundle.FORMAT, target.definition(), images, digests, secrets, domains, parts);
+        return new ProjectBundle(ProjectBundle.FORMAT, definition, images, digests, secrets, domains, parts);
     }
 
     private SavedDomain saved(String service, Resource<DomainSpec, NoStatus> domain) {

@@ -220,6 +220,13 @@ final class ProjectPlan {
                         "No service mounts volume '%1$s'. Its data stays until you run 'covey volume delete %1$s'."
                                 .formatted(after.require(GuestKinds.VOLUME, volume.id())
                                         .name())));
+        target.definition().volumes().stream()
+                .filter(volume -> !volume.seed().isEmpty())
+                .flatMap(volume -> before.get(GuestKinds.VOLUME, target.volumeId(after, volume.key())).stream())
+                .filter(volume -> PlacedVolume.of(before, volume).location().provisioned())
+                .forEach(volume -> notes.add(
+                        "Volume '%s' exists. If it has been used, it keeps its data and gets no copy of the folder."
+                                .formatted(volume.name())));
         whyNoRoom().ifPresent(notes::add);
         return notes;
     }

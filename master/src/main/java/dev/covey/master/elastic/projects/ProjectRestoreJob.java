@@ -382,7 +382,7 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                                     volume.key(),
                                     "",
                                     false,
-                                    "",
+                                    volume.seed(),
                                     volume.settings().deepCopy().retain("bytes")))
                             .toList());
         }

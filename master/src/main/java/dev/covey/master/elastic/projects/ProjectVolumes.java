@@ -1,6 +1,7 @@
 package dev.covey.master.elastic.projects;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.guests.volumes.VolumeEndpoints;
 import dev.covey.master.guests.volumes.VolumeSettings;
@@ -150,12 +151,20 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
 
     /** A volume keeps its size unless the definition has a larger one, and it keeps where it was created. */
     private void update(VolumeDefinition volume, Resource<VolumeSpec, VolumeStatus> found) {
+        // Until a volume is on a worker, it follows its folder.
+        boolean isNew = !volume.seed().isEmpty()
+                && !PlacedVolume.of(changes.resources(), found).location().provisioned();
         own(
                 volume,
                 target.owned(changes.resources()).volumes().values().stream()
-                        .filter(each -> each.id().equals(found.id()))
+                        .filter(each -> !isNew && each.id().equals(found.id()))
                         .findFirst()
-                        .orElse(new OwnedVolume(found.id(), "")));
+                        .orElseGet(() -> new OwnedVolume(
+                                found.id(),
+                                volume.seed().isEmpty()
+                                        ? ""
+                                        : target.upload(changes.resources(), volume.seed())
+                                                .id())));
         ObjectNode patch = Json.object();
         target.previous().stream()
                 .flatMap(old -> old.volumes().stream())

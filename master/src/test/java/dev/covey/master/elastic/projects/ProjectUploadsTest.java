@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.elastic.control.ImagePruner;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.wiring.TestApiClient.Answer;
+import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.json.Json;
@@ -117,6 +118,39 @@ final class ProjectUploadsTest {
         assertThat(put("blog", image, "base", "base").code()).isEqualTo("upload_missing");
         assertThat(put("shop", image, "base", "evil").status()).isBetween(400, 422);
         assertThat(missing(announce(image, "base"))).contains(digest("base"));
+    }
+
+    @Test
+    void aVolumeThatIsOnNoWorkerYetFollowsItsFolder() {
+        var plain = ProjectFixture.definition("{services: {web: {image: a, volumes: ['v:/v']}}, volumes: {v: }}");
+        for (String folder : List.of("first", "second", "after a deletion")) {
+            var request = new ProjectUploads.ProjectUploadRequest(
+                    digest(folder), folder.length(), Optional.empty(), Optional.empty());
+            succeeded(cluster.root.post(ApiEndpoint.SELF + "/projects/shop/uploads", Json.text(request)));
+            succeeded(put("shop", folder, folder, folder));
+            succeeded(cluster.root.post(ApiEndpoint.SELF + "/projects/shop/uploads", Json.text(request)));
+            if (folder.endsWith("deletion")) {
+                cluster.delete("shop");
+            }
+
+            var seeded =
+                    plain.withVolumes(List.of(new VolumeDefinition("v", "", false, digest(folder), Json.object())));
+            cluster.carryOut(ProjectFixture.send(cluster.root, "shop:deploy", seeded, ProjectFixture.SOURCE));
+
+            String image = cluster.service("shop-web")
+                    .member()
+                    .onWorker()
+                    .orElseThrow()
+                    .options()
+                    .files()
+                    .getFirst()
+                    .image();
+            assertThat(cluster.resources()
+                            .require(GuestKinds.IMAGE, image)
+                            .spec()
+                            .digest())
+                    .isEqualTo(digest(folder));
+        }
     }
 
     @Test
