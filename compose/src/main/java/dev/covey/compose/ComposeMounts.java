@@ -205,9 +205,9 @@ final class ComposeMounts {
                 at.warn("mounts the file %s read-only, as a part of the version. To write to it, mount its folder."
                         .formatted(entry.source()));
             }
-            if (project.source().isPrivate(path)) {
+            if (project.source().readersOf(path) == ComposeSource.Readers.AUTHOR) {
                 at.warn(
-                        "lets every user in the container read %s. If a program insists on the file's owner and mode, mount its folder for writing."
+                        "lets every user in the container read %s. To keep its mode, give it to the container's user with chown."
                                 .formatted(entry.source()));
             }
             addFile(entry.target(), path, at);
@@ -320,6 +320,7 @@ final class ComposeMounts {
         String source = project.directory().relativize(file).toString();
         at.attempt(() -> project.source()
                         .text(file, SecretSpec.MAX_BYTES)
+                        .filter(_ -> project.source().readersOf(file) != ComposeSource.Readers.ASSIGNED)
                         .flatMap(text -> asSecret(target, source, text))
                         .orElseGet(() -> new FileDefinition(
                                 target,

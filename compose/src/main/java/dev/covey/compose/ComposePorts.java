@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -130,7 +131,13 @@ final class ComposePorts {
                 .or(() -> service.get("expose").names().stream().findFirst())
                 .orElse(String.valueOf(HTTP_PORT))
                 .replace("/tcp", "");
-        mappings.keySet().removeIf(port -> port.isTcp() && web.equals(String.valueOf(port.inside())));
+        Predicate<Mapping> isWeb = port -> port.isTcp() && web.equals(String.valueOf(port.inside()));
+        mappings.forEach((port, at) -> {
+            if (isWeb.test(port) && port.outside() != HTTP_PORT) {
+                at.warn("is not published, because the service's domains lead to it on the ports 80 and 443.");
+            }
+        });
+        mappings.keySet().removeIf(isWeb);
         settings.put("port", HTTP_PORT).put("protocol", "http").put("instancePort", web);
     }
 

@@ -33,9 +33,18 @@ public interface ComposeSource {
     /** Returns what is at a path, after following symlinks. */
     PathType typeOf(Path path);
 
-    /** Returns whether a file exists and only its owner or its group may read it. */
-    default boolean isPrivate(Path file) {
-        return false;
+    /** Who may read a file. */
+    enum Readers {
+        ALL,
+        /** Only the owner of the project, whose id means nothing in a container. So every user there may. */
+        AUTHOR,
+        /** Only another user or group, such as a database's in its container. The file keeps its owner and mode. */
+        ASSIGNED
+    }
+
+    /** Returns who may read a file. */
+    default Readers readersOf(Path file) {
+        return Readers.ALL;
     }
 
     /**
@@ -57,7 +66,8 @@ public interface ComposeSource {
     String archive(String text);
 
     /**
-     * Returns whether the project of this name has the volume with this key already, so that it needs no first content.
+     * Returns whether the project of this name has the volume with this key on a worker already, so that it needs no
+     * first content.
      */
     boolean hasVolume(String project, String key);
 }

@@ -11,6 +11,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -26,20 +27,28 @@ final class FolderArchive {
 
     private final TarArchiveOutputStream tar;
     private final ComposeSource.ArchiveUse use;
+    private final Predicate<Path> keepsOwner;
 
-    private FolderArchive(TarArchiveOutputStream tar, ComposeSource.ArchiveUse use) {
+    private FolderArchive(TarArchiveOutputStream tar, ComposeSource.ArchiveUse use, Predicate<Path> keepsOwner) {
+        this.keepsOwner = keepsOwner;
         this.tar = tar;
         this.use = use;
     }
 
-    /** Writes the archive of a real path to a file, and returns the archive's SHA-256 in hexadecimal. */
-    static String write(Path source, ComposeSource.ArchiveUse use, Path file) throws IOException {
+    /**
+     * Writes the archive of a real path to a file, and returns the archive's SHA-256 in hexadecimal.
+     *
+     * @param keepsOwner the regular files of a mount that are not for every user of the container
+     */
+    static String write(Path source, ComposeSource.ArchiveUse use, Predicate<Path> keepsOwner, Path file)
+            throws IOException {
         MessageDigest digest = Sha256Digests.newDigest();
         try (var tar = new TarArchiveOutputStream(
                 new DigestOutputStream(new BufferedOutputStream(Files.newOutputStream(file)), digest), "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-            new FolderArchive(tar, use).add(source, Files.isDirectory(source) ? "." : "./" + ComposeSource.ENTRY);
+            new FolderArchive(tar, use, keepsOwner)
+                    .add(source, Files.isDirectory(source) ? "." : "./" + ComposeSource.ENTRY);
         }
         return HexFormat.of().formatHex(digest.digest());
     }
@@ -85,6 +94,10 @@ final class FolderArchive {
             case MOUNT -> {
                 entry.setMode((mode & 0100) == 0 ? 0644 : 0755);
                 entry.setModTime(0);
+                if (type == TarConstants.LF_NORMAL && keepsOwner.test(path)) {
+                    entry.setMode(mode & 0770);
+                    entry.setIds((int) attributes.getOrDefault("uid", 0), (int) attributes.getOrDefault("gid", 0));
+                }
             }
         }
         return entry;

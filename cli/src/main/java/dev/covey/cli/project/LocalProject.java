@@ -83,11 +83,17 @@ final class LocalProject implements ComposeSource, AutoCloseable {
     }
 
     @Override
-    public boolean isPrivate(Path file) {
+    public Readers readersOf(Path file) {
         try {
-            return !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+            if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
+                return Readers.ALL;
+            }
+            return Files.readAttributes(file, "unix:uid,gid")
+                            .equals(Files.readAttributes(first.resolveSibling(""), "unix:uid,gid"))
+                    ? Readers.AUTHOR
+                    : Readers.ASSIGNED;
         } catch (IOException e) {
-            return false; // reading it will fail with a better message
+            return Readers.ALL; // reading it will fail with a better message
         }
     }
 
@@ -145,7 +151,11 @@ final class LocalProject implements ComposeSource, AutoCloseable {
 
     private String pack(Path source, ArchiveUse use) throws IOException {
         Path file = newFile();
-        String digest = FolderArchive.write(source, use, file);
+        String digest = FolderArchive.write(
+                source,
+                use,
+                path -> !path.startsWith(file.resolveSibling("")) && readersOf(path) == Readers.ASSIGNED,
+                file);
         archives.put(digest, file);
         return digest;
     }

@@ -37,13 +37,13 @@ final class FolderArchiveTest {
     }
 
     private String digest(Path source) throws IOException {
-        return FolderArchive.write(source, ArchiveUse.MOUNT, directory.resolve("archive"));
+        return FolderArchive.write(source, ArchiveUse.MOUNT, _ -> false, directory.resolve("archive"));
     }
 
     /** Returns the name, the mode and the target or content of each entry. */
     private List<String> entries(Path source, ArchiveUse use) throws IOException {
         Path file = directory.resolve("archive");
-        String digest = FolderArchive.write(source, use, file);
+        String digest = FolderArchive.write(source, use, _ -> false, file);
         assertThat(digest)
                 .isEqualTo(HexFormat.of().formatHex(Sha256Digests.newDigest().digest(Files.readAllBytes(file))));
         List<String> entries = new ArrayList<>();

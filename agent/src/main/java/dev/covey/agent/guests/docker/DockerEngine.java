@@ -9,6 +9,7 @@ import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.PublishedPorts;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.host.ContainerIds;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
@@ -486,7 +487,9 @@ public final class DockerEngine implements InstanceEngine {
                 var _ = loadProfile(docker);
                 disks.prepareStart(instance);
                 fillVolumes(instance);
-                if (UserNamespaces.has(docker, instance.getId())) {
+                boolean mapped = UserNamespaces.has(docker, instance.getId());
+                mounts.archives().assignOwners(instance, mapped ? ContainerIds.FIRST : 0);
+                if (mapped) {
                     storage.mounts()
                             .whileMapped(instance.getVolumesList(), () -> users.start(docker, instance.getId()));
                 } else {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -34,6 +35,7 @@ record FileArchives(DockerEngine.Storage storage, HostPrograms programs) {
 
     private static final int MAX_ENTRIES = 1_000_000;
     private static final int PERMISSION_BITS = 01777;
+    private static final int OTHERS_READ = 04;
 
     /** Returns whether an archive must be fetched before the container starts. */
     boolean isIncomplete(InstanceItem instance) throws IOException {
@@ -82,7 +84,9 @@ record FileArchives(DockerEngine.Storage storage, HostPrograms programs) {
                 DurableFiles.deleteTree(content);
             }
             String directory = DurableFiles.createDirectories(content).toString();
-            programs.forStorage().output("tar", "--no-same-owner", "-C", directory, "-xpf", checked.toString());
+            // Web servers derive an ETag from a file's time and size, so each version's files must be new.
+            programs.forStorage()
+                    .output("tar", "--numeric-owner", "--touch", "-C", directory, "-xpf", checked.toString());
             programs.forStorage().output("sync", "--file-system", directory);
             SecretFile.write(proof(instance, files), new byte[0]);
         } finally {
@@ -95,7 +99,7 @@ record FileArchives(DockerEngine.Storage storage, HostPrograms programs) {
      * after its directory, so none is written through a symlink.
      *
      * @param mounted the entry that must be a regular file; empty for none
-     * @param keepsModes false to let every user read the files
+     * @param keepsModes false to let every user read the directories, and the files that are not private
      */
     static void copyChecked(Path archive, Path copy, String mounted, boolean keepsModes) throws IOException {
         Map<String, Byte> types = new HashMap<>();
@@ -133,8 +137,9 @@ record FileArchives(DockerEngine.Storage storage, HostPrograms programs) {
         entry.setLinkName(given.getLinkName());
         entry.setSize(given.getLinkFlag() == TarConstants.LF_NORMAL ? given.getSize() : 0);
         entry.setModTime(given.getLastModifiedTime());
+        boolean isPrivate = given.getLinkFlag() == TarConstants.LF_NORMAL && (given.getMode() & OTHERS_READ) == 0;
         entry.setMode(
-                keepsModes
+                keepsModes || isPrivate
                         ? given.getMode() & PERMISSION_BITS
                         : directory || (given.getMode() & 0100) != 0 ? 0755 : 0644);
         entry.setUserId(given.getLongUserId() < ContainerIds.COUNT ? given.getLongUserId() : 0);
@@ -169,6 +174,32 @@ record FileArchives(DockerEngine.Storage storage, HostPrograms programs) {
             }
         }
         return binds;
+    }
+
+    /**
+     * Gives a container's private files to the users that its archives name.
+     *
+     * @param firstId the worker's id for the container's root
+     */
+    void assignOwners(InstanceItem instance, long firstId) throws IOException {
+        for (FilesItem files : instance.getFilesList()) {
+            if (volumeAt(instance, files).isEmpty() && Files.exists(content(instance, files))) {
+                try (Stream<Path> found =
+                        Files.find(content(instance, files), Integer.MAX_VALUE, (_, about) -> about.isRegularFile())) {
+                    for (Path file : found.toList()) {
+                        assignOwner(file, firstId);
+                    }
+                }
+            }
+        }
+    }
+
+    private static void assignOwner(Path file, long firstId) throws IOException {
+        if (((int) Files.getAttribute(file, "unix:mode") & OTHERS_READ) == 0) {
+            for (String id : List.of("unix:uid", "unix:gid")) {
+                Files.setAttribute(file, id, (int) (firstId + ContainerIds.inside((int) Files.getAttribute(file, id))));
+            }
+        }
     }
 
     /** Fills a new volume from the container's archive for its path. Returns false if there is no such archive. */

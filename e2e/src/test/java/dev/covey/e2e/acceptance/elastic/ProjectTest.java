@@ -52,7 +52,7 @@ final class ProjectTest {
     private static final String FILES = """
             set -e; mkdir -p /root/shop/{pages,uploads,proxy}; cd /root/shop
             echo first >pages/index.html; echo logo >uploads/logo; echo one >motd; head -c 99999 /dev/urandom >blob
-            echo PASSWORD=hush-hush >.env
+            echo PASSWORD=hush-hush >.env; echo private >tls.key; chown 999:998 tls.key; chmod 600 tls.key
             podman import -q /root/web.tar base
             echo proxied >proxy/index.html
             printf '%s\\n' 'FROM base' 'COPY index.html /www/' 'VOLUME /state' \\
@@ -83,7 +83,8 @@ final class ProjectTest {
                 cap_add: [NET_BIND_SERVICE]
                 labels: {owner: anna}
                 environment: {discovery.type: single-node, PASSWORD: $PASSWORD}
-                volumes: ["./pages:/www:ro", "./uploads:/uploads", "./motd:/etc/motd", "./blob:/blob:ro"]
+                volumes: ["./pages:/www:ro", "./uploads:/uploads", "./motd:/etc/motd", "./blob:/blob:ro",
+                  "./tls.key:/tls.key:ro"]
                 secrets: [token]
                 networks: [front, back]
                 depends_on: {db: {condition: service_healthy}}
@@ -171,6 +172,9 @@ final class ProjectTest {
                         .lines()
                         .toList());
         assertThat(shell("covey instance exec shop-web-1 -- env")).contains("discovery.type=single-node");
+        assertThat(exec("web", "busybox stat -c %a:%u:%g /tls.key; busybox date -r /www/index.html +%Y"))
+                .startsWith("600:999:998")
+                .doesNotContain("1970");
         assertThat(page(one)).isEqualTo("first");
         sql("db", "CREATE TABLE t AS SELECT generate_series(1, 1000)");
     }
