@@ -96,7 +96,7 @@ final class FileArchivesTest {
     @Test
     void anAbsoluteNameStaysBelowTheRoot() throws IOException {
         assertThat(copy("directory /etc/; file /etc/passwd", "", false))
-                .containsExactly("./etc/ 755 0:33", "./etc/passwd 755 0:33");
+                .containsExactly("./etc/ 755 0:33", "./etc/passwd 700 0:33");
     }
 
     @Test
