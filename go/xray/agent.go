@@ -39,7 +39,7 @@ type request struct {
 type response struct {
 	Revision int            `json:"revision"`
 	Clients  []clientStatus `json:"clients"`  // for list
-	Passed   bool           `json:"passed"`   // for probeExit
+	Failure  string         `json:"failure"`  // for probeExit; empty if it has passed
 	Capacity int            `json:"capacity"` // for top
 	Holdings []holding      `json:"holdings"` // for top
 }
@@ -108,7 +108,7 @@ func answer(conn net.Conn, t *tracker) {
 	case "configureExits":
 		t.exits.configure(asked.Exits)
 	case "probeExit":
-		result.Passed = t.exits.probe(asked.Outbound, asked.URL) == nil
+		result.Failure = t.exits.probe(asked.Outbound, asked.URL)
 	case "clearSpeedLimits":
 		t.speeds.byUser.Clear()
 	case "setSpeedLimits":

@@ -4,6 +4,7 @@ package main
 // applies the same restrictions in the core. The agent's side is in the class CoreExits.
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"net/http"
@@ -30,8 +31,9 @@ import (
 const (
 	exitTagPrefix = "out/exit/"
 	probeTimeout  = 5 * time.Second
-	// firstReadTimeout lets the server speak first. Xray's HTTP outbound would wait for the client.
-	firstReadTimeout = 100 * time.Millisecond
+	// How many addresses of a name are tried, and how much of a request is kept for the next one.
+	maxAddresses     = 4
+	maxRepeatedBytes = 16 << 10
 )
 
 // exitPolicy is what the agent says about the exits of this worker.
@@ -104,9 +106,45 @@ func (c canonicalName) GetTargetDomain() string {
 	return strings.ToLower(strings.TrimSuffix(c.Context.GetTargetDomain(), "."))
 }
 
-// probe succeeds if any HTTP response arrives through an exit.
-func (e *exits) probe(tag, url string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), probeTimeout)
+// probe returns an empty text if any HTTP response arrives through an exit, and else a sentence about
+// the cause. That is one of a few, because the errors themselves hold text from the exit.
+func (e *exits) probe(tag, url string) string {
+	failure := outboundFailure(make(chan error, 1))
+	err := e.fetch(session.TrackedConnectionError(context.Background(), failure), tag, url)
+	if err == nil {
+		return ""
+	}
+	select {
+	case cause := <-failure:
+		err = errors.Join(err, cause)
+	case <-time.After(100 * time.Millisecond):
+	}
+	has := func(text string) bool { return strings.Contains(err.Error(), text) }
+	switch {
+	case has("cannot assign requested address"):
+		return "The worker does not have its source address."
+	case has("rejects account") || has("auth method not supported") || has("code: 407"):
+		return "The proxy refuses its login."
+	case has("connection refused"):
+		return "A connection to it or through it is refused."
+	case errors.Is(err, context.DeadlineExceeded):
+		return "Its probe URL does not answer through it within five seconds."
+	}
+	return "A connection to its probe URL ends without an answer. Check that URL and its name."
+}
+
+// outboundFailure keeps the first error of an outbound.
+type outboundFailure chan error
+
+func (f outboundFailure) SubmitError(err error) {
+	select {
+	case f <- err:
+	default:
+	}
+}
+
+func (e *exits) fetch(ctx context.Context, tag, url string) error {
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	client := &http.Transport{
 		DisableKeepAlives:      true,
@@ -130,9 +168,9 @@ func (e *exits) probe(tag, url string) error {
 	return response.Body.Close()
 }
 
-// guard returns any other outbound than an exit's as it is.
+// guard returns any other outbound than an exit's as it is, and nil for nil.
 func (e *exits) guard(handler outbound.Handler) outbound.Handler {
-	if !strings.HasPrefix(handler.Tag(), exitTagPrefix) {
+	if handler == nil || !strings.HasPrefix(handler.Tag(), exitTagPrefix) {
 		return handler
 	}
 	e.used.LoadOrStore(handler, true)
@@ -147,66 +185,107 @@ type guardedExit struct {
 func (h guardedExit) Dispatch(ctx context.Context, link *transport.Link) {
 	defer common.Interrupt(link.Reader)
 	out := lastOutbound(ctx)
-	address, allowed := h.destination(out)
+	addresses := h.addresses(out.Target.Address, out.RouteTarget.Address)
 	idle := 2 * probeTimeout
 	if in := session.InboundFromContext(ctx); in != nil {
 		idle = h.exits.idleTimeout(in.Tag)
 	}
-	if !allowed || idle == 0 {
+	if len(addresses) == 0 || idle == 0 {
 		common.Interrupt(link.Writer)
 		return
 	}
-	out.Target.Address = address
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	// Like Xray's other timers, it ends a connection after one to two of its periods.
 	timer := signal.CancelAfterInactivity(ctx, func() { cancel(); common.Interrupt(link.Reader) }, idle/2)
 	defer timer.SetTimeout(0)
-	h.Handler.Dispatch(ctx, &transport.Link{
-		Reader: &exitReader{reader: link.Reader.(buf.TimeoutReader), to: out.OriginalTarget, timer: timer},
-		Writer: exitWriter{link.Writer, timer},
+	exit := timedExit{h, timer}
+	if out.Target.Network == net.Network_UDP || len(addresses) == 1 {
+		out.Target.Address = addresses[0]
+		exit.Dispatch(ctx, link)
+		return
+	}
+	stream := newAttempts(ctx, link)
+	maySend := func(a *attempt) bool { return isRepeatable(a.sent) || a.commit() }
+	for len(addresses) > 1 && ctx.Err() == nil {
+		out.Target.Address, addresses = addresses[0], addresses[1:]
+		if stream.try(ctx, exit, maySend) {
+			return
+		}
+	}
+	if out.Target.Address = addresses[0]; ctx.Err() == nil {
+		exit.Dispatch(ctx, stream.final(ctx))
+	} else {
+		common.Interrupt(link.Writer)
+	}
+}
+
+// isRepeatable says whether a request may go to a second address after the first has closed without
+// an answer. Many proxies accept data before they connect, so the first address may have got it.
+func isRepeatable(sent []byte) bool {
+	// A TLS handshake, the greeting of SSH, and the safe methods of HTTP (RFC 9110, 9.2.1).
+	return len(sent) <= maxRepeatedBytes && slices.ContainsFunc(
+		[]string{"\x16\x03", "SSH-", "GET ", "HEAD "},
+		func(start string) bool { return bytes.HasPrefix(sent, []byte(start)) })
+}
+
+// addresses returns what the exit may get for a destination, best first. It never gets a name, which
+// could lead a proxy on this machine into a private network. The sniffed name may be nil.
+func (h guardedExit) addresses(to, sniffed net.Address) (allowed []net.Address) {
+	policy := h.exits.policy.Load()
+	wantsIPv6 := slices.Contains(policy.OnlyIPv6, h.Tag())
+	if to.Family().IsIP() && to.Family().IsIPv6() != wantsIPv6 && sniffed != nil {
+		to = sniffed // the exit may lack this family
+	}
+	var found []net.IP
+	if to.Family().IsDomain() {
+		found, _, _ = h.exits.resolver.LookupIP(to.Domain(), dns.IPOption{IPv4Enable: true, IPv6Enable: true})
+	} else {
+		found = []net.IP{to.IP()}
+	}
+	for _, isIPv6 := range []bool{wantsIPv6, !wantsIPv6} {
+		for _, each := range found {
+			ip, valid := netip.AddrFromSlice(each)
+			isClosed := func(network netip.Prefix) bool { return network.Contains(ip.Unmap()) }
+			if valid && ip.Unmap().Is6() == isIPv6 && !slices.ContainsFunc(policy.Closed, isClosed) {
+				allowed = append(allowed, net.IPAddress(each))
+			}
+		}
+	}
+	return allowed[:min(len(allowed), maxAddresses)]
+}
+
+// timedExit runs an exit's outbound for one address, and feeds the connection's idle timer.
+type timedExit struct {
+	guardedExit
+	timer *signal.ActivityTimer
+}
+
+func (e timedExit) Dispatch(ctx context.Context, link *transport.Link) {
+	e.Handler.Dispatch(ctx, &transport.Link{
+		Reader: &exitReader{
+			reader: link.Reader.(buf.TimeoutReader), exit: e, first: lastOutbound(ctx).OriginalTarget.Address,
+		},
+		Writer: exitWriter{link.Writer, e.timer},
 	})
 }
 
-// destination returns the address that the exit gets. It never gets a name, which could lead a
-// proxy on this machine into a private network.
-func (h guardedExit) destination(out *session.Outbound) (address net.Address, allowed bool) {
-	policy := h.exits.policy.Load()
-	wantsIPv6 := slices.Contains(policy.OnlyIPv6, h.Tag())
-	address = out.Target.Address
-	if address.Family().IsIPv6() != wantsIPv6 && address.Family().IsIP() && out.RouteTarget.IsValid() {
-		address = out.RouteTarget.Address // the exit may lack this family
-	}
-	if address.Family().IsDomain() {
-		found, _, _ := h.exits.resolver.LookupIP(address.Domain(), dns.IPOption{IPv4Enable: true, IPv6Enable: true})
-		if len(found) == 0 {
-			return nil, false
-		}
-		preferred := slices.IndexFunc(found, func(ip net.IP) bool { return (ip.To4() == nil) == wantsIPv6 })
-		address = net.IPAddress(found[max(0, preferred)])
-	}
-	ip, valid := netip.AddrFromSlice(address.IP())
-	isClosed := func(network netip.Prefix) bool { return network.Contains(ip.Unmap()) }
-	return address, valid && !slices.ContainsFunc(policy.Closed, isClosed)
-}
-
-// exitReader keeps a UDP session to its first destination, the only one that was checked.
+// exitReader checks the further destinations of a UDP session like its first one.
 type exitReader struct {
 	reader  buf.TimeoutReader
-	to      net.Destination
-	timer   *signal.ActivityTimer
+	exit    timedExit
+	first   net.Address
+	checked map[net.Address][]net.Address
 	started bool
 }
 
 func (r *exitReader) ReadMultiBuffer() (buf.MultiBuffer, error) {
-	if r.started {
-		return r.filter(r.reader.ReadMultiBuffer())
-	}
-	data, err := r.ReadMultiBufferTimeout(firstReadTimeout)
-	if errors.Is(err, buf.ErrReadTimeout) {
+	if !r.started {
+		// Xray's HTTP outbound reads once before it connects, but the server may speak first.
+		r.started = true
 		return nil, nil
 	}
-	return data, err
+	return r.filter(r.reader.ReadMultiBuffer())
 }
 
 func (r *exitReader) ReadMultiBufferTimeout(timeout time.Duration) (buf.MultiBuffer, error) {
@@ -215,14 +294,29 @@ func (r *exitReader) ReadMultiBufferTimeout(timeout time.Duration) (buf.MultiBuf
 }
 
 func (r *exitReader) filter(data buf.MultiBuffer, err error) (buf.MultiBuffer, error) {
-	r.timer.Update()
+	r.exit.timer.Update()
 	return slices.DeleteFunc(data, func(packet *buf.Buffer) bool {
-		elsewhere := packet != nil && packet.UDP != nil && packet.UDP.NetAddr() != r.to.NetAddr()
-		if elsewhere {
-			packet.Release()
+		if packet == nil || packet.UDP == nil || packet.UDP.Address == r.first {
+			return false
 		}
-		return elsewhere
+		allowed := r.check(packet.UDP.Address)
+		if len(allowed) == 0 {
+			packet.Release()
+			return true
+		}
+		packet.UDP.Address = allowed[0]
+		return false
 	}), err
+}
+
+func (r *exitReader) check(to net.Address) []net.Address {
+	if _, known := r.checked[to]; !known {
+		if r.checked == nil || len(r.checked) >= maxPeers {
+			r.checked = map[net.Address][]net.Address{}
+		}
+		r.checked[to] = r.exit.addresses(to, nil)
+	}
+	return r.checked[to]
 }
 
 func (r *exitReader) Interrupt() { common.Interrupt(r.reader) }

@@ -48,13 +48,12 @@ func (a *activity) idle() time.Duration { return time.Since(started) - time.Dura
 type gate struct {
 	closed   atomic.Bool
 	activity *activity
-	limit    func() *speedLimit
+	download *flow           // nil on a listener without users
 	client   context.Context // ends with the client's connection
 }
 
-// admit waits for the user's speed limit. It says whether the data may pass, and releases it if not.
-func (g *gate) admit(data buf.MultiBuffer, way direction) bool {
-	g.limit().wait(way, int(data.Len()))
+// admit says whether the data may pass, and releases it if not.
+func (g *gate) admit(data buf.MultiBuffer) bool {
 	if g.closed.Load() || slices.ContainsFunc(data, hasInvalidDestination) {
 		buf.ReleaseMulti(data)
 		return false
@@ -81,7 +80,7 @@ func forward(ctx context.Context, link *transport.Link, handler outbound.Handler
 	withoutSplice.CanSpliceCopy = spliceNever
 	handler.Dispatch(session.ContextWithInbound(ctx, &withoutSplice), &transport.Link{
 		Reader: &uplink{link.Reader.(buf.TimeoutReader), g},
-		Writer: &downlink{link.Writer, g, in, lastOutbound(ctx)},
+		Writer: limitedWriter{&downlink{link.Writer, g, in, lastOutbound(ctx)}, g.download},
 	})
 }
 
@@ -105,7 +104,7 @@ func (u *uplink) ReadMultiBufferTimeout(timeout time.Duration) (buf.MultiBuffer,
 }
 
 func (u *uplink) admit(data buf.MultiBuffer, err error) (buf.MultiBuffer, error) {
-	if len(data) > 0 && !u.gate.admit(data, up) {
+	if len(data) > 0 && !u.gate.admit(data) {
 		return nil, net.ErrClosed
 	}
 	return data, err
@@ -128,7 +127,7 @@ func (d *downlink) Interrupt() { common.Interrupt(d.writer) }
 // WriteMultiBuffer writes the data. Once both sides have stopped framing and encrypting, it then
 // forwards what follows. The outbound's only reader is waiting in this call, so the order holds.
 func (d *downlink) WriteMultiBuffer(data buf.MultiBuffer) error {
-	if !d.gate.admit(data, down) {
+	if !d.gate.admit(data) {
 		return net.ErrClosed
 	}
 	// A small read has emptied the socket, and setting up a splice would cost more than it saves.
@@ -146,7 +145,7 @@ func (d *downlink) WriteMultiBuffer(data buf.MultiBuffer) error {
 
 func (d *downlink) canSplice() bool {
 	// Vision is the only protocol that leaves its TLS layer in the middle of a connection.
-	return d.gate.limit() == nil &&
+	return d.gate.download.shaper() == nil &&
 		d.in.CanSpliceCopy == spliceReady && d.out.CanSpliceCopy == spliceReady &&
 		(d.out.Name == "vless" || proxy.IsRAWTransportWithoutSecurity(d.out.Conn))
 }

@@ -18,11 +18,13 @@ import (
 	"github.com/xtls/xray-core/common"
 	xnet "github.com/xtls/xray-core/common/net"
 	"github.com/xtls/xray-core/common/session"
+	"github.com/xtls/xray-core/common/signal"
 	"github.com/xtls/xray-core/features/routing"
 	"github.com/xtls/xray-core/proxy"
 	"github.com/xtls/xray-core/transport"
 	"github.com/xtls/xray-core/transport/internet"
 	"github.com/xtls/xray-core/transport/internet/hysteria"
+	"github.com/xtls/xray-core/transport/internet/reality"
 	"github.com/xtls/xray-core/transport/internet/stat"
 	"golang.org/x/time/rate"
 )
@@ -40,6 +42,7 @@ var (
 type guard struct {
 	slots     *slotTable
 	sockets   sync.Map // *slot by the client's netip.AddrPort
+	shortcuts shortcuts
 	memory    atomic.Int64
 	report    func(incident)
 	traces    io.Writer
@@ -57,6 +60,10 @@ func installGuard(report func(incident), traces io.Writer, interval time.Duratio
 	hysteria.Serve = g.serveQUIC
 	inbound.Process = g.process
 	dispatcher.Go = g.startStream
+	signal.IsPaused = isPaused
+	internet.WrapProxyListener = g.shortcuts.wrapInnerListener
+	reality.ConfigFor = g.shortcuts.bypassRelay
+	internet.UseAlternativeSystemDialer(userDialer{&internet.DefaultSystemDialer{}})
 	return g
 }
 
@@ -132,6 +139,7 @@ func (g *guard) wrapListener(listener net.Listener) net.Listener {
 	if !ok || tcp.Addr().(*net.TCPAddr).IP.IsLoopback() {
 		return listener
 	}
+	preferBBR(tcp)
 	return countingListener{tcp, g}
 }
 
@@ -145,7 +153,7 @@ func (l countingListener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &countedSocket{socket, l.guard.takeSocket(socket.RemoteAddr(), func() {
+	return &countedSocket{TCPConn: socket, release: l.guard.takeSocket(socket.RemoteAddr(), func() {
 		socket.SetLinger(0)
 		socket.Close()
 	})}, nil
@@ -154,7 +162,8 @@ func (l countingListener) Accept() (net.Conn, error) {
 // countedSocket is a finalmask.TcpMaskConn, so that Xray still finds the socket below it.
 type countedSocket struct {
 	*net.TCPConn
-	release func()
+	release    func()
+	handedOver bool // another countedSocket owns it now
 }
 
 func (s *countedSocket) TcpMaskConn()      {}
@@ -162,6 +171,9 @@ func (s *countedSocket) RawConn() net.Conn { return s.TCPConn }
 func (s *countedSocket) Splice() bool      { return true }
 
 func (s *countedSocket) Close() error {
+	if s.handedOver {
+		return nil
+	}
 	s.release()
 	return s.TCPConn.Close()
 }
@@ -176,9 +188,14 @@ func (g *guard) process(
 	if _, hasUsers := inboundOf(session.InboundFromContext(ctx).Tag); hasUsers {
 		s := g.slots.take(g.socketOf(ctx), protocolLayer, holderOf(ctx), func() { conn.Close() })
 		defer g.slots.release(s, protocolLayer)
-		ctx = context.WithValue(ctx, loginSlot{}, s)
+		ctx = withPause(context.WithValue(ctx, loginSlot{}, s))
 	}
-	return g.contain(ctx, func() error { return protocol.Process(ctx, network, conn, next) })
+	return g.contain(ctx, func() error {
+		if g.shortcuts.handOver(ctx, conn) {
+			return nil
+		}
+		return protocol.Process(ctx, network, conn, next)
+	})
 }
 
 // takeStream returns the function that releases the stream's slot, or nil to refuse the stream.

@@ -62,11 +62,7 @@ func readHello(from buf.Reader) (received, message []byte) {
 			continue
 		}
 		data, err := from.ReadMultiBuffer()
-		for _, part := range data {
-			if part != nil { // Xray returns one beside an error
-				received = append(received, part.Bytes()...)
-			}
-		}
+		received = appendBytes(received, data)
 		buf.ReleaseMulti(data)
 		if err != nil {
 			break

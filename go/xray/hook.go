@@ -22,11 +22,12 @@ import (
 
 // checkedDispatcher is Xray's dispatcher, except that an invalid destination is an error. Xray's
 // would panic, and a user of Shadowsocks 2022 can send such a destination in a UDP packet.
-// It also decides how the name in a request is used for routing.
+// It also decides how the name in a request is used for routing, and limits the speed of uploads.
 type checkedDispatcher struct {
 	dispatcher.DefaultDispatcher
-	exits *exits
-	guard *guard
+	exits  *exits
+	guard  *guard
+	speeds *speedLimits
 }
 
 func (d *checkedDispatcher) Dispatch(
@@ -35,7 +36,12 @@ func (d *checkedDispatcher) Dispatch(
 	if !to.IsValid() {
 		return nil, errors.New("invalid destination")
 	}
-	return d.DefaultDispatcher.Dispatch(withNameFallback(d.exits.withSniffing(ctx), to), to)
+	ctx = withPause(withNameFallback(d.exits.withSniffing(ctx), to))
+	link, err := d.DefaultDispatcher.Dispatch(ctx, to)
+	if user, found := userOf(ctx); found && err == nil {
+		link.Writer = limitedWriter{link.Writer, d.speeds.flow(ctx, user, up)}
+	}
+	return link, err
 }
 
 func (d *checkedDispatcher) DispatchLink(
@@ -51,7 +57,11 @@ func (d *checkedDispatcher) DispatchLink(
 	}
 	defer release()
 	routeByServerName(ctx, link, to)
-	return d.DefaultDispatcher.DispatchLink(withNameFallback(d.exits.withSniffing(ctx), to), to, link)
+	ctx = withPause(withNameFallback(d.exits.withSniffing(ctx), to))
+	if user, found := userOf(ctx); found {
+		link.Reader = &limitedReader{reader: link.Reader, flow: d.speeds.flow(ctx, user, up)}
+	}
+	return d.DefaultDispatcher.DispatchLink(ctx, to, link)
 }
 
 // Xray creates each of its parts from a message, by the message's type. This part has no settings.
@@ -91,7 +101,8 @@ func newTrackedInstance(
 		tunnels:  map[tunnel]clientID{},
 	}
 	d := instance.GetFeature(routing.DispatcherType()).(*checkedDispatcher)
-	d.exits, d.guard = e, g
+	d.exits, d.guard, d.speeds = e, g, &t.speeds
+	g.shortcuts.instance.Store(instance)
 	router := exitRouter{instance.GetFeature(routing.RouterType()).(routing.Router), e}
 	return instance, t, d.Init(
 		&dispatcher.Config{},
@@ -129,23 +140,32 @@ type trackedOutbound struct {
 
 // Dispatch returns when the connection has ended.
 func (h trackedOutbound) Dispatch(ctx context.Context, link *transport.Link) {
-	handler, t := h.Handler, h.all.tracker
-	if awaitLateName(ctx, link, t.exits) {
-		handler = h.all.route(ctx)
+	t := h.all.tracker
+	handler := t.exits.guard(h.Handler)
+	if _, isUser := userOf(ctx); isUser && lastOutbound(ctx).Target.Network == net.Network_UDP {
+		handler = udpRouter{handler, h.all}
+	} else if needsLateName(ctx, t.exits) {
+		handler = h.all.routeByLateName(ctx, link, handler)
 	}
 	if handler == nil {
 		interrupt(*link)
 		return
 	}
-	t.serve(ctx, link, t.exits.guard(handler))
+	t.serve(ctx, link, handler)
+}
+
+// userOf returns the account that has logged in, if any.
+func userOf(ctx context.Context) (account string, found bool) {
+	account = holderOf(ctx).account
+	return account, account != ""
 }
 
 // route returns nil if no outbound takes the connection.
 func (m trackedOutbounds) route(ctx context.Context) outbound.Handler {
 	route, err := m.router.PickRoute(routed.AsRoutingContext(ctx))
 	if err != nil {
-		return nil
+		return m.tracker.exits.guard(m.Manager.GetDefaultHandler())
 	}
 	lastOutbound(ctx).Tag = route.GetOutboundTag()
-	return m.Manager.GetHandler(route.GetOutboundTag())
+	return m.tracker.exits.guard(m.Manager.GetHandler(route.GetOutboundTag()))
 }

@@ -10,41 +10,81 @@ import (
 	"github.com/xtls/xray-core/common/protocol/http"
 	"github.com/xtls/xray-core/common/protocol/tls"
 	"github.com/xtls/xray-core/common/session"
+	"github.com/xtls/xray-core/features/outbound"
 	"github.com/xtls/xray-core/transport"
 )
 
-// awaitLateName goes on where Xray's sniffer gave up after 200 ms, if an exit or the address family
-// depends on the name. It waits only on the web's ports, where the client speaks first. It returns
-// whether it has found a name, by which the connection must then be routed again.
-func awaitLateName(ctx context.Context, link *transport.Link, e *exits) bool {
+// silenceTimeout is how long a client may still speak first after Xray's sniffer has waited 200 ms.
+const silenceTimeout = 300 * time.Millisecond
+
+// needsLateName says whether Xray's sniffer has found nothing, although an exit or the address
+// family depends on the name. That is checked only on the web's ports, where clients send a name.
+func needsLateName(ctx context.Context, e *exits) bool {
 	in, content := session.InboundFromContext(ctx), session.ContentFromContext(ctx)
-	out := lastOutbound(ctx)
-	to := out.Target
+	to := lastOutbound(ctx).Target
 	if in == nil || content == nil || !content.SniffingRequest.Enabled || content.Protocol != "" ||
 		to.Network != net.Network_TCP || !to.Address.Family().IsIP() || to.Port != 80 && to.Port != 443 {
 		return false
 	}
-	replace := isUnroutable(to.Address.IP())
-	if !replace && e.idleTimeout(in.Tag) == 0 {
-		return false
-	}
+	return e.idleTimeout(in.Tag) != 0 || isUnroutable(to.Address.IP())
+}
+
+// routeByLateName goes on where Xray's sniffer gave up. It returns nil if no outbound is found.
+func (m trackedOutbounds) routeByLateName(
+	ctx context.Context, link *transport.Link, byAddress outbound.Handler,
+) outbound.Handler {
 	reader := link.Reader.(buf.TimeoutReader)
+	first, err := reader.ReadMultiBufferTimeout(silenceTimeout)
+	if first.IsEmpty() && (err == nil || err == buf.ErrReadTimeout) {
+		return silentClient{byAddress, m}
+	}
+	link.Reader = &replayReader{reader, first}
+	readName(ctx, link)
+	return m.route(ctx)
+}
+
+// silentClient connects by address, because the server may be the one to speak first. If the client
+// speaks first after all, its request never takes that connection: it is routed again by its name.
+type silentClient struct {
+	outbound.Handler
+	all trackedOutbounds
+}
+
+func (s silentClient) Dispatch(ctx context.Context, link *transport.Link) {
+	defer common.Interrupt(link.Reader)
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	out, stream := lastOutbound(ctx), newAttempts(ctx, link)
+	to := out.Target
+	if stream.try(ctx, s.Handler, func(a *attempt) bool { return !a.withdraw() }) {
+		return
+	}
+	out.Target, out.Gateway = to, nil
+	if len(stream.sent) > 0 || isUnroutable(to.Address.IP()) {
+		again := stream.final(ctx)
+		if spoke, handler := readName(ctx, again), s.all.route(ctx); spoke && handler != nil {
+			handler.Dispatch(ctx, again)
+			return
+		}
+	}
+	common.Interrupt(link.Writer)
+}
+
+// readName waits for the name in the client's request, and records it for routing. It returns
+// whether the client has sent anything.
+func readName(ctx context.Context, link *transport.Link) bool {
+	reader, out := link.Reader.(buf.TimeoutReader), lastOutbound(ctx)
 	received, hello := readHello(deadlineReader{reader, time.Now().Add(helloTimeout)})
 	link.Reader = &replayReader{reader, buf.MergeBytes(nil, received)}
-	name := requestedName(ctx, received, hello)
-	if name == "" {
-		return false
+	if name := requestedName(ctx, received, hello); name != "" {
+		to := net.TCPDestination(net.ParseAddress(name), out.Target.Port)
+		if to.Address.Family().IsDomain() && isUnroutable(out.Target.Address.IP()) {
+			out.Target = to
+		} else if to.Address.Family().IsDomain() {
+			out.RouteTarget = to
+		}
 	}
-	to.Address = net.ParseAddress(name)
-	if !to.Address.Family().IsDomain() {
-		return false
-	}
-	if replace {
-		out.Target = to
-	} else {
-		out.RouteTarget = to
-	}
-	return true
+	return len(received) > 0
 }
 
 func requestedName(ctx context.Context, received, hello []byte) string {
@@ -64,8 +104,10 @@ type deadlineReader struct {
 }
 
 func (r deadlineReader) ReadMultiBuffer() (buf.MultiBuffer, error) {
-	if left := time.Until(r.deadline); left > 0 {
-		return r.reader.ReadMultiBufferTimeout(left)
+	for left := time.Until(r.deadline); left > 0; left = time.Until(r.deadline) {
+		if data, err := r.reader.ReadMultiBufferTimeout(left); err != buf.ErrReadTimeout {
+			return data, err
+		}
 	}
 	return nil, buf.ErrReadTimeout
 }

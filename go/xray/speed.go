@@ -1,10 +1,16 @@
 package main
 
 import (
+	"cmp"
+	"context"
+	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
+	"github.com/xtls/xray-core/common"
+	"github.com/xtls/xray-core/common/buf"
 	"golang.org/x/time/rate"
 )
 
@@ -14,6 +20,8 @@ const (
 
 	bytesPerMegabit = 125_000
 	burstsPerSecond = 4
+	// A turn lasts at most 10 ms. That is how long a small packet waits beside any downloads.
+	turnsPerSecond = 100
 )
 
 type direction int
@@ -23,8 +31,8 @@ const (
 	down
 )
 
-// speedLimit has one token bucket for each direction. All connections of a user share them.
-type speedLimit [2]*rate.Limiter
+// speedLimit has one shaper for each direction. All connections of a user share them.
+type speedLimit [2]*shaper
 
 // speedLimits holds a *speedLimit by user number. It is safe for concurrent use.
 type speedLimits struct{ byUser sync.Map }
@@ -33,30 +41,186 @@ type speedLimits struct{ byUser sync.Map }
 func (s *speedLimits) set(megabits map[int64]int) {
 	for user, limit := range megabits {
 		if bytes := limit * bytesPerMegabit; bytes > 0 {
-			bucket := func() *rate.Limiter { return rate.NewLimiter(rate.Limit(bytes), bytes/burstsPerSecond) }
-			s.byUser.Store(user, &speedLimit{bucket(), bucket()})
+			s.byUser.Store(user, &speedLimit{newShaper(bytes), newShaper(bytes)})
 		} else {
 			s.byUser.Delete(user)
 		}
 	}
 }
 
-// of returns a function that returns the present limit of an account, or nil while it has none.
-func (s *speedLimits) of(account string) func() *speedLimit {
+// flow returns one direction of one connection of an account.
+func (s *speedLimits) flow(ctx context.Context, account string, way direction) *flow {
 	number, _ := strconv.ParseInt(account, 10, 64)
-	var user any = number & userMask
-	return func() *speedLimit {
-		found, _ := s.byUser.Load(user)
-		limit, _ := found.(*speedLimit)
-		return limit
+	return &flow{limits: s, user: number & userMask, way: way, pause: pauseOf(ctx)}
+}
+
+// shaper is a token bucket that flows share fairly, by bytes. Each turn gets a finish time on a
+// virtual clock, and the earliest goes first, as in weighted fair queueing (Demers, Keshav and
+// Shenker, 1989). It is safe for concurrent use.
+type shaper struct {
+	bucket  *rate.Limiter
+	quantum int64 // the most bytes of one turn
+
+	mutex   sync.Mutex
+	clock   int64 // in bytes: the latest start of a turn that was served
+	serving bool
+	waiting []turn // by finish
+}
+
+type turn struct {
+	start, finish int64
+	ready         chan struct{}
+}
+
+func newShaper(bytesPerSecond int) *shaper {
+	return &shaper{
+		bucket:  rate.NewLimiter(rate.Limit(bytesPerSecond), bytesPerSecond/burstsPerSecond),
+		quantum: int64(bytesPerSecond / turnsPerSecond),
 	}
 }
 
-func noSpeedLimit() *speedLimit { return nil }
+// take sleeps until a flow may send so many bytes, which are at most one quantum.
+func (s *shaper) take(f *flow, bytes int64) {
+	<-s.enqueue(f, bytes)
+	time.Sleep(s.bucket.ReserveN(time.Now(), int(bytes)).Delay())
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	s.serveNext()
+}
 
-// wait sleeps until so many bytes may pass. A nil limit never waits.
-func (l *speedLimit) wait(way direction, bytes int) {
-	for ; l != nil && bytes > 0; bytes -= l[way].Burst() {
-		time.Sleep(l[way].ReserveN(time.Now(), min(bytes, l[way].Burst())).Delay())
+func (s *shaper) enqueue(f *flow, bytes int64) <-chan struct{} {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	// A flow below its share keeps one quantum of credit, so each of its packets goes first. The
+	// upper bound matters after a change of the limit, which starts a new clock.
+	start := min(max(f.finish.Load(), s.clock-s.quantum), s.clock+s.quantum)
+	next := turn{start, start + bytes, make(chan struct{})}
+	f.finish.Store(next.finish)
+	place, _ := slices.BinarySearchFunc(s.waiting, next.finish+1, func(t turn, finish int64) int {
+		return cmp.Compare(t.finish, finish)
+	})
+	s.waiting = slices.Insert(s.waiting, place, next)
+	if !s.serving {
+		s.serveNext()
 	}
+	return next.ready
+}
+
+func (s *shaper) serveNext() {
+	if s.serving = len(s.waiting) > 0; s.serving {
+		s.clock = max(s.clock, s.waiting[0].start)
+		close(s.waiting[0].ready)
+		s.waiting = slices.Delete(s.waiting, 0, 1)
+	}
+}
+
+// flow is one direction of one connection. A nil flow has no limit.
+type flow struct {
+	limits *speedLimits
+	user   any
+	way    direction
+	pause  *pause
+	finish atomic.Int64 // of its last turn
+}
+
+// shaper returns nil while the user has no limit.
+func (f *flow) shaper() *shaper {
+	if f != nil {
+		if limit, found := f.limits.byUser.Load(f.user); found {
+			return limit.(*speedLimit)[f.way]
+		}
+	}
+	return nil
+}
+
+// next sleeps until the first part of the data may pass. It keeps each buffer whole, because that
+// may be a UDP packet.
+func (f *flow) next(data buf.MultiBuffer) (first, rest buf.MultiBuffer) {
+	s := f.shaper()
+	if s == nil || len(data) == 0 {
+		return data, nil
+	}
+	count, bytes := 1, int64(data[0].Len())
+	for ; count < len(data) && bytes+int64(data[count].Len()) <= s.quantum; count++ {
+		bytes += int64(data[count].Len())
+	}
+	f.pause.add(1)
+	defer f.pause.add(-1)
+	for ; bytes > 0; bytes -= s.quantum {
+		s.take(f, min(bytes, s.quantum))
+	}
+	return data[:count:count], data[count:]
+}
+
+// limitedWriter writes at the speed of a flow.
+//
+// A limit must hold data back before Xray's pipes, where it only makes the sender look slow. Xray
+// drops what is still in a pipe a second after the sender has closed.
+type limitedWriter struct {
+	writer buf.Writer
+	flow   *flow
+}
+
+func (w limitedWriter) WriteMultiBuffer(data buf.MultiBuffer) error {
+	for {
+		first, rest := w.flow.next(data)
+		if err := w.writer.WriteMultiBuffer(first); err != nil || len(rest) == 0 {
+			buf.ReleaseMulti(rest)
+			return err
+		}
+		data = rest
+	}
+}
+
+func (w limitedWriter) Close() error { return common.Close(w.writer) }
+
+func (w limitedWriter) Interrupt() { common.Interrupt(w.writer) }
+
+// limitedReader reads at the speed of a flow, for the protocols that use no pipes.
+type limitedReader struct {
+	reader buf.Reader
+	flow   *flow
+	rest   buf.MultiBuffer
+	err    error // follows the rest
+}
+
+func (r *limitedReader) ReadMultiBuffer() (first buf.MultiBuffer, err error) {
+	if len(r.rest) == 0 {
+		r.rest, r.err = r.reader.ReadMultiBuffer()
+	}
+	if first, r.rest = r.flow.next(r.rest); len(r.rest) > 0 {
+		return first, nil
+	}
+	return first, r.err
+}
+
+// pause records that a speed limit holds data back. Xray's timers would take that for idleness,
+// and they allow a half-closed connection only one second. It is safe for concurrent use.
+type pause struct {
+	carrier *pause // of the login that carries this stream, if any
+	waiting atomic.Int32
+	latest  activity
+}
+
+type pauseKey struct{}
+
+func withPause(ctx context.Context) context.Context {
+	return context.WithValue(ctx, pauseKey{}, &pause{carrier: pauseOf(ctx)})
+}
+
+func pauseOf(ctx context.Context) *pause {
+	found, _ := ctx.Value(pauseKey{}).(*pause)
+	return found
+}
+
+func (p *pause) add(waiting int32) {
+	for ; p != nil; p = p.carrier {
+		p.latest.note()
+		p.waiting.Add(waiting)
+	}
+}
+
+func isPaused(ctx context.Context) bool {
+	p := pauseOf(ctx)
+	return p != nil && (p.waiting.Load() > 0 || p.latest.idle() < time.Second)
 }

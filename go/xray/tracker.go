@@ -65,7 +65,7 @@ func (t *tracker) serve(ctx context.Context, link *transport.Link, handler outbo
 	}
 	inboundID, hasUsers := inboundOf(in.Tag)
 	if !hasUsers {
-		forward(ctx, link, handler, &gate{client: ctx, activity: new(activity), limit: noSpeedLimit})
+		forward(ctx, link, handler, &gate{client: ctx, activity: new(activity)})
 		return
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -79,7 +79,7 @@ func (t *tracker) serve(ctx context.Context, link *transport.Link, handler outbo
 		return
 	}
 	c.client = clientID{inboundID, c.user.Email, in.Source.Address.IP().String()}
-	c.gate.limit = t.speeds.of(c.user.Email)
+	c.gate.download = t.speeds.flow(ctx, c.user.Email, down)
 	t.add(c)
 	defer t.remove(c)
 	// A multiplexed connection opens streams long after its login. The check follows add, so that

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -73,11 +74,12 @@ record CoreConnections(CoreHome home) {
         ask(Map.of("action", "configureExits", "exits", policy));
     }
 
-    /** Returns whether a URL answers through the outbound with this tag within five seconds. */
-    boolean probeExit(String tag, String url) throws DriverException {
-        return ask(Map.of("action", "probeExit", "outbound", tag, "url", url))
-                .path("passed")
-                .asBoolean(false);
+    /** Returns why a URL does not answer through the outbound with this tag within five seconds, if it does not. */
+    Optional<String> probeExit(String tag, String url) throws DriverException {
+        return Optional.of(ask(Map.of("action", "probeExit", "outbound", tag, "url", url))
+                        .path("failure")
+                        .asString(""))
+                .filter(why -> !why.isEmpty());
     }
 
     private JsonNode ask(Map<String, ?> request) throws DriverException {

@@ -153,12 +153,13 @@ final class CoreExits {
         }
     }
 
-    private synchronized void record(AssignedExit exit, boolean passed) {
+    private synchronized void record(AssignedExit exit, Optional<String> failure) {
+        boolean passed = failure.isEmpty();
         ItemStatus.State found = passed ? ItemStatus.State.ACTIVE : ItemStatus.State.FAILED;
         exit.contradictions = found == exit.state ? 0 : exit.contradictions + 1;
         if (exit.contradictions >= CONFIRMATIONS || (passed && exit.state == ItemStatus.State.PREPARING)) {
             exit.state = found;
-            exit.why = passed ? "" : "Its probe URL does not answer through it.";
+            exit.why = failure.orElse("");
             exit.contradictions = 0;
             onChange.run();
         }

@@ -1,5 +1,6 @@
 package dev.covey.agent.vpn.xray;
 
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.platform.process.ReportSocket;
@@ -70,6 +71,7 @@ public final class XrayDriver implements VpnDriver {
     private final ConnectionLog log;
     private final List<OnDemandTimer> timers;
     private final TaskRunner tasks;
+    private final HostPrograms programs;
     private final CoreSupervisor supervisor;
     private final ClientEnforcer enforcer;
     private final CoreConnections connections;
@@ -108,6 +110,7 @@ public final class XrayDriver implements VpnDriver {
         this.log = new ConnectionLog(home.connectionLog(), clock, ConnectionLog.MAX_BYTES);
         this.vacant = new VacantAccounts(ids);
         this.tasks = tasks;
+        this.programs = host.programs();
         this.alerts = new CoreAlerts(home, tasks, () -> listener.run());
         this.memoryBytes = settings.memoryBytes();
         this.supervisor = new CoreSupervisor(processes, home, alerts, tasks, clock);
@@ -168,6 +171,7 @@ public final class XrayDriver implements VpnDriver {
         String running = process.epoch();
         if (!running.equals(core)) {
             coreIsCurrent = process.staleSettings().isEmpty() && connections.isCurrent();
+            loadBbr();
             speeds.reset();
             sentMemoryBytes = 0;
             core = running;
@@ -187,6 +191,13 @@ public final class XrayDriver implements VpnDriver {
             router.apply(api());
         }
         return running;
+    }
+
+    /** The core selects BBR for its own sockets, but may not load the module. The machine's default stays. */
+    private void loadBbr() {
+        if (HostPrograms.isRoot() && !Files.exists(Path.of("/sys/module/tcp_bbr"))) {
+            var _ = programs.tryRun("modprobe", "-q", "tcp_bbr");
+        }
     }
 
     private void syncMemory() throws DriverException {
