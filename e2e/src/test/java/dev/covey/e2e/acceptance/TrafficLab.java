@@ -37,7 +37,7 @@ public final class TrafficLab {
 
     public final List<LabHost> workers;
     public final LabHost client;
-    private final LabHost internet;
+    public final LabHost internet;
     private final TestMachines machines;
     private final Supplier<LabHost> master;
 
@@ -98,6 +98,30 @@ public final class TrafficLab {
         internet.start("httpd", "busybox httpd -f -p 8081 -h /root/www");
         startApp("xray", user, server.name(), FIRST_PROFILE + "; s/\"port\": *1080/\"port\":1081/g");
         return awaitConnection(user, 10818, ":8081/file");
+    }
+
+    /**
+     * Gives all users of a server a speed limit and a SOCKS exit on the internet's host, and connects another Xray for
+     * a new user. That forwards a UDP port on the client's loopback to the same port of the web server's address.
+     */
+    public void startCallApp(String user, LabHost server, int port) {
+        internet.run("""
+                echo '{"inbounds": [{"type": "socks", "listen": "::", "listen_port": 1080}]}' >/root/proxy.json
+                """);
+        internet.start("proxy", TestMachines.program("sing-box", "COVEY_SING_BOX") + " run -c /root/proxy.json");
+        internet.start("probed", "busybox httpd -f -p 8082 -h /tmp");
+        covey("exit create proxy --route %s --all-traffic --proxy socks5://%s:1080 --probe-url http://%s:8082/"
+                .formatted(server.name(), internet.address(), TrafficClient.WEB_SERVER));
+        String forwarder = """
+                {"protocol":"tunnel","listen":"127.0.0.1","port":%1$d,\
+                "settings":{"address":"%2$s","port":%1$d,"network":"udp"}},\
+                """.formatted(port, TrafficClient.WEB_SERVER);
+        startApp(
+                "xray",
+                user,
+                server.name(),
+                FIRST_PROFILE + "; s/\"port\": *1080/\"port\":1082/g; s/\"inbounds\": *\\[/&%s/".formatted(forwarder));
+        List.of(user, "xray", "sing-box").forEach(each -> covey("user update %s --speed-limit 20".formatted(each)));
     }
 
     /** Lets a worker reach the internet and run containers. */

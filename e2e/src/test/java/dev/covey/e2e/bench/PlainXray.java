@@ -25,17 +25,20 @@ final class PlainXray implements AutoCloseable {
 
     /** Starts servers in a row, and returns the port of the first. */
     int chain(int hops, int sitePort) throws IOException {
-        String inbound = """
+        int port = start(inbound(sitePort), "\"protocol\": \"freedom\"");
+        for (int i = 1; i < hops; i++) {
+            port = start(inbound(sitePort), towards(port));
+        }
+        return port;
+    }
+
+    static String inbound(int sitePort) {
+        return """
             "protocol": "vless",
             "settings": {"decryption": "none", "clients": [{"id": "%s", "flow": "xtls-rprx-vision"}]},
             "streamSettings": {"security": "reality", "realitySettings":
               {"target": "127.0.0.1:%d", "serverNames": ["localhost"], "privateKey": "%s", "shortIds": ["%s"]}}
             """.formatted(ACCOUNT, sitePort, KEYS.privateKey(), SHORT_ID);
-        int port = start(inbound, "\"protocol\": \"freedom\"");
-        for (int i = 1; i < hops; i++) {
-            port = start(inbound, towards(port));
-        }
-        return port;
     }
 
     /** Starts a client of the server at a port, and returns the port of its HTTP proxy. */
@@ -43,7 +46,19 @@ final class PlainXray implements AutoCloseable {
         return start("\"protocol\": \"http\"", towards(serverPort));
     }
 
-    private static String towards(int port) {
+    /** Starts a client of the server at a port, and returns its UDP port that leads to another on loopback. */
+    int udpClient(int serverPort, int targetPort) throws IOException {
+        return start("""
+                "protocol": "tunnel", "settings": {"address": "127.0.0.1", "port": %d, "network": "udp"}
+                """.formatted(targetPort), towards(serverPort));
+    }
+
+    /** Returns the process that was started last. */
+    ProcessHandle latest() {
+        return processes.getLast().toHandle();
+    }
+
+    static String towards(int port) {
         return """
             "protocol": "vless",
             "settings": {"vnext": [{"address": "127.0.0.1", "port": %d,

@@ -60,6 +60,8 @@ record VpnBench(BenchReport report) {
         }
         measure(1, "1-hop");
         measure(3, "3-hops");
+        new VpnConnectionsBench(report).run();
+        new VpnDistanceBench(report).run();
     }
 
     private void measure(int hops, String name) throws IOException {
@@ -72,13 +74,7 @@ record VpnBench(BenchReport report) {
                 .start();
         TaskRunner tasks = new TaskRunner("bench");
         List<XrayDriver> drivers = IntStream.range(0, hops)
-                .mapToObj(i -> new XraySettings(XrayLocator.find().orElseThrow(), directory.resolve("core-" + i)))
-                .map(settings -> new XrayDriver(
-                        settings,
-                        new HostState(HostPrograms.system(), tasks, Clock.system()),
-                        Clock.system(),
-                        IdGenerator.secure(),
-                        tasks))
+                .mapToObj(i -> driver(directory.resolve("core-" + i), tasks))
                 .toList();
         try (PlainHaproxy instances = PlainHaproxy.instances(directory, "127.0.0.1");
                 PlainHaproxy site = instances.balancer(List.of("localhost"), "");
@@ -127,19 +123,34 @@ record VpnBench(BenchReport report) {
         return BenchReport.middle(rounds.stream().map(figure::applyAsDouble).toList());
     }
 
+    /** Returns a Reality inbound whose users may reach loopback. */
+    static InboundItem.Builder inbound(String id, int port, int sitePort) {
+        return InboundItem.newBuilder()
+                .setId(id)
+                .setProtocol("vlessReality")
+                .setPort(port)
+                .setMasqueradeHost("localhost")
+                .setMasqueradePort(sitePort)
+                .setPrivateKey(PlainXray.KEYS.privateKey())
+                .addShortIds(PlainXray.SHORT_ID)
+                .setEgress(EgressItem.newBuilder().addAllowedNetworks("127.0.0.1"));
+    }
+
+    static XrayDriver driver(Path home, TaskRunner tasks) {
+        return new XrayDriver(
+                new XraySettings(XrayLocator.find().orElseThrow(), home),
+                new HostState(HostPrograms.system(), tasks, Clock.system()),
+                Clock.system(),
+                IdGenerator.secure(),
+                tasks);
+    }
+
     /** Opens a chain from its exit backwards, and returns the port of its entry. */
     private static int open(List<XrayDriver> drivers, int sitePort) throws DriverException {
         int next = 0;
         for (int i = drivers.size() - 1; i >= 0; i--) {
-            InboundItem.Builder item = InboundItem.newBuilder()
-                    .setId("bench")
-                    .setProtocol("vlessReality")
-                    .setPort(FreePorts.free())
-                    .setMasqueradeHost("localhost")
-                    .setMasqueradePort(sitePort)
-                    .setPrivateKey(PlainXray.KEYS.privateKey())
-                    .addShortIds(PlainXray.SHORT_ID);
-            EgressItem.Builder egress = item.getEgressBuilder().addAllowedNetworks("127.0.0.1");
+            InboundItem.Builder item = inbound("bench", FreePorts.free(), sitePort);
+            EgressItem.Builder egress = item.getEgressBuilder();
             if (i > 0) {
                 egress.getChainBuilder().setCredential(PlainXray.ACCOUNT);
             }

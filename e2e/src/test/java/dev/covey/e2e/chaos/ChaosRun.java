@@ -35,6 +35,7 @@ final class ChaosRun {
         workloads = List.of(
                 new TrafficWorkload(cluster),
                 new DataLimitWorkload(cluster),
+                new CallWorkload(cluster),
                 new SingletonWorkload(cluster),
                 new VirtualMachineWorkload(cluster),
                 new ApiWorkload(cluster),

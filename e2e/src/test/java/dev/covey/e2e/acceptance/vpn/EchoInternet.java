@@ -39,7 +39,7 @@ final class EchoInternet implements AutoCloseable {
 
     private static final String RESOLVER = "1.1.1.1";
 
-    private final LabHost host;
+    final LabHost host;
     private final LabHost client;
     private final ExecutorService threads;
     private final Map<String, Long> served = new ConcurrentHashMap<>();

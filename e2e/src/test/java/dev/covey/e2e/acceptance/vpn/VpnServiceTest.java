@@ -202,24 +202,30 @@ final class VpnServiceTest {
 
     @Test
     @Order(4)
+    void sshHttp3AndACallPassALimitAndAnExit() throws Exception {
+        new DeviceChapter(CLUSTER.get()).play("exit-socks");
+    }
+
+    @Test
+    @Order(5)
     void anExitThatIsDownBlocksItsSitesOrLetsThemGoDirect() throws Exception {
         SellerChapter.play(CLUSTER.get(), "exit-socks", SellerChapter::exitGoesDown);
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aSpeedLimitSlowsOpenConnections() throws Exception {
         SellerChapter.play(CLUSTER.get(), "reality", SellerChapter::speedIsLimited);
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void aHysteriaClientThatChangesItsAddressIsOneClientAndCanBeCut() throws Exception {
         SellerChapter.play(CLUSTER.get(), "hysteria2", SellerChapter::addressChanges);
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void aFallbackTakesOverWhenAPortIsBlocked() throws Exception {
         cluster.workers().getFirst().run("echo %s www.gstatic.com >>/etc/hosts".formatted(EchoInternet.ABROAD));
         cluster.covey("route add-fallback split-all");
@@ -233,7 +239,7 @@ final class VpnServiceTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void aServerThatHasUsedItsQuotaLeavesSubscriptions() throws Exception {
         SellerChapter.play(CLUSTER.get(), "trojan", SellerChapter::quotaIsUsed);
     }
