@@ -16,8 +16,10 @@ import dev.covey.wire.v1.Online;
 import dev.covey.wire.v1.Uplink;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -44,10 +46,16 @@ final class HeartbeatMetricsParser {
                 .filter(o -> own.test(o.getInbound()))
                 .toList();
         Set<Long> users = new HashSet<>();
+        Map<String, Set<Long>> byInbound = new HashMap<>();
         online.stream()
-                .flatMap(o -> o.getUserNumbersList().stream())
+                .flatMap(o -> o.getUserNumbersList().stream().map(user -> Map.entry(o.getInbound(), user)))
                 .limit(MAX_USERS)
-                .forEach(users::add);
+                .forEach(seen -> {
+                    users.add(seen.getValue());
+                    byInbound
+                            .computeIfAbsent(seen.getKey(), _ -> new HashSet<>())
+                            .add(seen.getValue());
+                });
         NodeMetrics figures = new NodeMetrics(
                 node,
                 share(metrics.getCpu()),
@@ -78,7 +86,10 @@ final class HeartbeatMetricsParser {
                         .map(HeartbeatMetricsParser::balancer)
                         .toList());
         return new Beat(
-                figures, users, metrics.hasUplink() ? Optional.of(uplink(metrics.getUplink())) : Optional.empty());
+                figures,
+                users,
+                byInbound,
+                metrics.hasUplink() ? Optional.of(uplink(metrics.getUplink())) : Optional.empty());
     }
 
     private static UplinkCounters uplink(Uplink uplink) {

@@ -98,6 +98,19 @@ public final class ClusterMetrics {
         return online;
     }
 
+    /** Counts each user once who was seen on one of these inbounds. An app that tests its servers is seen on all. */
+    public synchronized int onlineOn(List<String> ids) {
+        Set<Long> all = new HashSet<>();
+        nodes.values()
+                .forEach(known -> ids.forEach(
+                        id -> all.addAll(known.beat().usersByInbound().getOrDefault(id, Set.of()))));
+        // A heartbeat lists a limited number of users.
+        return ids.stream()
+                .flatMap(id -> inbound(id).stream())
+                .mapToInt(InboundMetrics::online)
+                .reduce(all.size(), Math::max);
+    }
+
     /** Returns the latest metrics of an inbound. */
     public synchronized Optional<InboundMetrics> inbound(String id) {
         return Optional.ofNullable(inbounds.get(id));

@@ -2,6 +2,7 @@ package dev.covey.master.platform.metrics;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -102,16 +103,25 @@ public record NodeMetrics(
     public record LinkMetrics(
             String master, String address, boolean reachable, boolean inUse, long roundTripMicros, double late) {}
 
-    /** The metrics and online users in one heartbeat. */
-    public record Beat(NodeMetrics figures, Set<Long> users, Optional<UplinkCounters> uplink) {
+    /**
+     * The metrics and online users in one heartbeat.
+     *
+     * @param usersByInbound the same users, by the ids of the inbounds that have seen them
+     */
+    public record Beat(
+            NodeMetrics figures,
+            Set<Long> users,
+            Map<String, Set<Long>> usersByInbound,
+            Optional<UplinkCounters> uplink) {
         /** Creates a heartbeat without the counters of an uplink. */
         public Beat(NodeMetrics figures, Set<Long> users) {
-            this(figures, users, Optional.empty());
+            this(figures, users, Map.of(), Optional.empty());
         }
 
         /** Copies the set. */
         public Beat {
             users = Set.copyOf(users);
+            usersByInbound = Map.copyOf(usersByInbound);
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.covey.master.vpn.inbounds;
 
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.metrics.ClusterMetrics;
-import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.vpn.imported.CachedEntries;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
@@ -42,6 +41,10 @@ public record VpnDeletionPlanner(Resources resources, ClusterMetrics metrics) {
         if (users > 0) {
             effects.add(PluralForms.count(users, "user") + " may use this route only and will be left with none.");
         }
+        resources.stream(VpnKinds.EXIT)
+                .filter(exit -> exit.spec().settings().routes().equals(List.of(route.id())))
+                .forEach(exit -> effects.add(
+                        "Exit '%s' has no other route, so it takes no more traffic.".formatted(exit.name())));
         return PlanView.deletion(List.of(route), effects);
     }
 
@@ -60,10 +63,7 @@ public record VpnDeletionPlanner(Resources resources, ClusterMetrics metrics) {
     }
 
     Stream<String> disconnectedUsers(List<Resource<InboundSpec, InboundStatus>> going) {
-        int online = going.stream()
-                .flatMap(i -> metrics.inbound(i.id()).stream())
-                .mapToInt(NodeMetrics.InboundMetrics::online)
-                .sum();
+        int online = metrics.onlineOn(going.stream().map(Resource::id).toList());
         return Stream.concat(
                 online > 0 ? Stream.of(online + " connected users are disconnected.") : Stream.empty(),
                 going.stream().flatMap(inbound -> CachedEntries.ofDeletion(inbound, resources)));

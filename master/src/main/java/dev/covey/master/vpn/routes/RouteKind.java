@@ -31,6 +31,7 @@ public final class RouteKind {
     /** Returns the declaration. */
     public static ResourceKind<RouteSpec, RouteStatus> declare() {
         return ResourceKind.of(VpnKinds.ROUTE, RouteView.class, RouteView::of)
+                .live()
                 .openToResellers()
                 .settings(ResourceSettings.of(RouteSpec.class)
                         .check((_, change) -> CommandPreconditions.unlocked(change.resources())))
@@ -42,15 +43,21 @@ public final class RouteKind {
                         Column.of("Algorithm", "algorithm"),
                         Column.text("Split", "{split}[ {splitListName}]"),
                         Column.of("Inbounds", "status.inbounds"),
-                        Column.of("Live", "status.live"));
+                        Column.of("Live", "status.live"),
+                        Column.of("Online", "online"));
     }
 
-    /** A route as the API returns it. */
+    /**
+     * A route as the API returns it.
+     *
+     * @param online The users seen on its inbounds within the last minute, each counted once.
+     */
     public record RouteView(
             @FlattenedFields ResourceHeader header,
             @FlattenedFields RouteSpec spec,
             String splitListName,
             List<String> inbounds,
+            int online,
             RouteStatus status) {
 
         /** Builds the view of a stored resource. */
@@ -65,6 +72,8 @@ public final class RouteKind {
                     spec,
                     context.name(VpnKinds.SPLIT_LIST, spec.splitList()),
                     inbounds.stream().map(Resource::id).toList(),
+                    context.metrics()
+                            .onlineOn(inbounds.stream().map(Resource::id).toList()),
                     resource.status().map(RouteStatus.class::cast).orElse(new RouteStatus(inbounds.size(), (int)
                             active)));
         }

@@ -6,6 +6,7 @@ import dev.covey.master.platform.metrics.NodeMetrics.Beat;
 import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,16 @@ class ClusterMetricsTest {
                 List.of(),
                 List.of(),
                 List.of());
-        return new Beat(figures, Set.of(users));
+        return new Beat(figures, Set.of(users), Map.of(inbound, Set.of(users)), Optional.empty());
+    }
+
+    @Test
+    void aUserOnSeveralInboundsCountsOnce() {
+        metrics.update(beat("a", 0, "i1", 1L, 2L));
+        metrics.update(beat("b", 0, "i2", 2L, 3L));
+        metrics.update(beat("c", 0, "other", 4L));
+
+        assertThat(metrics.onlineOn(List.of("i1", "i2"))).isEqualTo(3);
     }
 
     @Test
