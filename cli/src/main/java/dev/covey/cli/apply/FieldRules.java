@@ -20,8 +20,10 @@ final class FieldRules {
             Api.AddDomainRequest.KEY,
             Api.CreateExitRequest.WIREGUARD,
             Api.CreateSecretRequest.VALUE);
-    private static final Set<String> SEALED =
-            Set.of(Api.CreateInstanceRequest.ENVIRONMENT, Api.CreateInstanceRequest.USER_DATA);
+    private static final Set<String> SEALED = Set.of(
+            Api.CreateInstanceRequest.ENVIRONMENT,
+            Api.CreateInstanceRequest.USER_DATA,
+            Api.CreateInboundRequest.SALAMANDER);
     private static final Set<String> ORDERED = Set.of(
             Api.CreateInstanceRequest.COMMAND,
             Api.CreateInstanceRequest.ENTRYPOINT,

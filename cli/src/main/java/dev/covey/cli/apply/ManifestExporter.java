@@ -130,7 +130,8 @@ public final class ManifestExporter {
                 value.forEach(key ->
                         manifest.withObjectProperty(field).set(key.asString(), fromEnv(prefix + key.asString())));
             } else if (FieldRules.isSealed(field) || FieldRules.isSecret(field) || kind.isSecretUrl(field)) {
-                if (value.asBoolean(false) || schema.isRequired(field) || kind.alwaysHasSecrets()) {
+                boolean isSet = value.isString() ? !FieldComparison.isEmpty(value) : value.asBoolean(false);
+                if (isSet || schema.isRequired(field) || kind.alwaysHasSecrets()) {
                     manifest.set(field, fromEnv(prefix + field));
                 }
             } else if (!FieldComparison.isEmpty(value)) {

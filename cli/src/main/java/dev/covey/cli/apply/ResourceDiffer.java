@@ -181,7 +181,8 @@ record ResourceDiffer(
 
     private boolean differs(String field, JsonNode actual) {
         if (FieldRules.isSealed(field)) {
-            return !FieldComparison.outline(manifest.fields().path(field)).equals(actual);
+            return !FieldComparison.outline(manifest.fields().path(field))
+                    .equals(actual.isString() ? FieldComparison.outline(actual) : actual);
         }
         return !manifest.kind().isInitial(field)
                 && !FieldComparison.matches(field, fieldSchema(field), inventory.named(field, resolved(field)), actual);

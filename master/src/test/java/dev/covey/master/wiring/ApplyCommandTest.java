@@ -276,6 +276,28 @@ final class ApplyCommandTest {
     }
 
     @Test
+    void aSalamanderKeyIsComparedButNeverShown() throws IOException {
+        String inbound = """
+                {kind: inbound, name: q, node: master-1, protocol: hysteria2, selfSigned: true,
+                 serverNames: [a.example], salamander: %s}
+                """;
+        apply(inbound.formatted(SECRET)).succeeded();
+
+        String exported = cluster.covey("export").succeeded();
+
+        assertThat(exported).contains("fromEnv: COVEY_INBOUND_Q_SALAMANDER");
+        assertThat(exported
+                        + cluster.covey("inbound", "show", "q", "-o", "json").succeeded()
+                        + cluster.covey("audit", "-o", "json").succeeded())
+                .doesNotContain(SECRET);
+        withoutWrite(exported).succeeded();
+        withoutWrite(inbound.formatted(SECRET)).succeeded();
+        assertThat(apply(inbound.formatted("another-key")).succeeded())
+                .contains("salamander")
+                .doesNotContain("another-key");
+    }
+
+    @Test
     void aUsersPlanAndResellerAreDeclaredByName() throws IOException {
         String sold = """
                 - {kind: user, name: fern, plan: basic, owner: rita, reset: never, deviceLimit: 0}

@@ -51,6 +51,9 @@ public record ConnectionOptions(
         @SinceLevel(2) @Setting(byDefault = "\"\"", label = "KEY")
         String salamander)
         implements ConnectionOptionsBuilder.With {
+    /** What the API shows in place of a Salamander key. */
+    public static final String HIDDEN = "(hidden)";
+
     /** Xray's limit for the connections in one tunnel. */
     public static final int MAX_MULTIPLEX = 128;
 
@@ -194,5 +197,10 @@ public record ConnectionOptions(
                 ? XhttpSetting.DEFAULT_PADDING
                 : NumberRange.parse("xhttpPadding", xhttpPadding, 1, MAX_PADDING_BYTES)
                         .union(XhttpSetting.DEFAULT_PADDING);
+    }
+
+    /** Returns a copy for the API. Whoever has the Salamander key can recognize the inbound's traffic. */
+    public ConnectionOptions withoutSecret() {
+        return salamander.isEmpty() ? this : withSalamander(HIDDEN);
     }
 }

@@ -9,6 +9,7 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -20,6 +21,7 @@ import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.net.HostPort;
+import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.InboundHop;
 import dev.covey.model.vpn.InboundSettings;
 import dev.covey.model.vpn.InboundSpec;
@@ -105,6 +107,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                 .note("create", OPENED, "allowedNetworks")
                 .note("update", OPENED, "allowedNetworks")
                 .note("update", REFRESH, "port", "masquerade", "path", "serverNames", "xhttpExtra", "salamander")
+                .note("update", "An advertised address that names a fingerprint of its own keeps that.", "fingerprint")
                 .note("create", HOP_PORTS, "hops")
                 .note("update", HOP_PORTS, "hops")
                 .labelSwitch("probes", "Have workers probe it (the default), or offer it unchecked.")
@@ -190,6 +193,10 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         if (!settings.site().ownSite()) {
             old.ifPresent(inbound -> PortSharingCheck.mayLeave(inbound, resources));
         }
+        FieldChecks.require(
+                !settings.connection().salamander().equals(ConnectionOptions.HIDDEN),
+                "salamander",
+                "must be the key itself. Leave it out to keep the key.");
         PortSharingCheck.check(settings, change);
         if (settings.advertised().stream()
                 .anyMatch(address -> !address.overrides().isEmpty())) {

@@ -44,7 +44,7 @@ public record InboundView(
         var metrics = context.metrics().inbound(resource.id());
         return new InboundView(
                 ResourceHeader.of(resource),
-                spec.settings(),
+                spec.settings().withConnection(spec.settings().connection().withoutSecret()),
                 context.name(CoreKinds.NODE, spec.node()),
                 context.name(VpnKinds.ROUTE, spec.route()),
                 spec.hops().stream()
