@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -19,8 +21,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Decides which worker each address of a panel's hosts stands for. Covey's own credentials are valid on one worker, so
- * a server entry keeps its address only if that is known to lead there. Otherwise it gets the worker's address.
+ * Decides which worker each address of a panel's hosts stands for, because Covey's own credentials are valid on one
+ * worker. An address may be that of a relay or a CDN which hides the server. So a server entry gets a worker's own
+ * address only if the panel has handed out the address of a worker already.
  */
 final class HostPlacement {
     /** Remembers the addresses that were guessed for an inbound's worker, so that the next import agrees. */
@@ -34,13 +37,24 @@ final class HostPlacement {
     private final Map<String, JsonNode> known = new HashMap<>();
     private final Map<String, List<JsonNode>> guessed = new HashMap<>();
 
+    /** The addresses that hide nothing. The empty one stands for the panel's own machine. */
+    private final Set<String> direct = new HashSet<>(Set.of(""));
+
     /**
      * A host on a worker.
      *
      * @param position its place among all hosts of the panel, from 1
-     * @param guessed whether nothing says that its address leads to this worker
      */
-    record Placed(PanelHost host, int position, boolean guessed) {}
+    record Placed(PanelHost host, int position, Lead lead) {}
+
+    /** What is known about where a host's address leads. */
+    enum Lead {
+        HERE,
+        /** The operator must check it. */
+        UNKNOWN,
+        /** Straight to another worker, so this one gets an entry with its own address. */
+        ELSEWHERE
+    }
 
     /**
      * Places the hosts of all inbounds. With several workers, it blocks for DNS.
@@ -73,9 +87,11 @@ final class HostPlacement {
             return;
         }
         for (String address : addresses.stream().limit(MAX_LOOKUPS).toList()) {
+            Optional<JsonNode> own = only(workers, worker -> HostLiterals.same(InboundImport.address(worker), address))
+                    .or(() -> byDns(workers, address.isEmpty() ? List.of() : resolver.apply(address)));
+            own.ifPresent(_ -> direct.add(address));
             Optional.ofNullable(stated.get(address))
-                    .or(() -> only(workers, worker -> HostLiterals.same(InboundImport.address(worker), address)))
-                    .or(() -> byDns(workers, address.isEmpty() ? List.of() : resolver.apply(address)))
+                    .or(() -> own)
                     .or(() -> only(
                             workers,
                             worker -> inboundsOn(worker, imported).anyMatch(each -> advertises(each, address))))
@@ -84,7 +100,7 @@ final class HostPlacement {
         List<String> open = addresses.stream()
                 .filter(address -> !known.containsKey(address))
                 .toList();
-        if (addresses.size() == 1) {
+        if (addresses.size() == 1 && direct.contains(addresses.getFirst())) {
             // One location on several workers shares its users among them.
             guessed.put(addresses.getFirst(), workers);
         } else {
@@ -140,7 +156,9 @@ final class HostPlacement {
                 placed.add(new Placed(
                         host,
                         Collections.binarySearch(ranks, host.rank()) + 1,
-                        certain == null ? places.size() > 1 : !worker.equals(certain)));
+                        worker.equals(certain) || (certain == null && places.size() == 1)
+                                ? Lead.HERE
+                                : direct.contains(host.address()) ? Lead.ELSEWHERE : Lead.UNKNOWN));
             }
         }
         placed.sort(Comparator.comparingInt(Placed::position));

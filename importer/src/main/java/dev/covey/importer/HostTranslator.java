@@ -109,7 +109,8 @@ final class HostTranslator {
         String name = displayName(placed.host().name());
         host.dropDefaults("(?i)(security|security_layer|forceTls)=" + EnumNames.of(stack.security()) + "|port="
                 + inbound.xray().path("port").asInt(0));
-        boolean own = placed.guessed() || placed.host().address().isEmpty();
+        boolean replaced = placed.lead() == HostPlacement.Lead.ELSEWHERE;
+        boolean own = replaced || placed.host().address().isEmpty();
         String serverName = first("sni", host.take("sni"));
         if (!host.take("override_sni_from_address").isEmpty()) {
             serverName = placed.host().address();
@@ -119,8 +120,8 @@ final class HostTranslator {
             header = serverName;
         }
         // Another port and added TLS belong to a relay or a CDN, which the worker's own address bypasses.
-        String port = placed.guessed() ? "" : host.take("port");
-        boolean addsTls = !placed.guessed()
+        String port = replaced ? "" : host.take("port");
+        boolean addsTls = !replaced
                 && stack.security() == ProtocolStack.Security.NONE
                 && !stack.usesUdpPort()
                 && host.take("security|security_layer|forceTls").equalsIgnoreCase("tls");

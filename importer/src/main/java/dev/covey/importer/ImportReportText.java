@@ -30,6 +30,12 @@ public final class ImportReportText {
         section(lines, "What changes:", findings(report, false));
         section(lines, "What cannot come:", findings(report, true));
         var totals = report.totals();
+        long noted = report.inbounds().stream()
+                .filter(inbound -> !inbound.notes().isEmpty())
+                .count();
+        if (noted > 0) {
+            lines.add("%s with changes or losses: see above.".formatted(PluralForms.count(noted, "inbound")));
+        }
         lines.add("%s: %d as they are, %d with changes, %d with losses."
                 .formatted(
                         PluralForms.count(report.users().size(), "user"),

@@ -258,12 +258,14 @@ final class InboundImport {
     private void note(HostPlacement.Placed placed, JsonNode worker) {
         String address = placed.host().address();
         if (!address.isEmpty() && !address.equalsIgnoreCase(address(worker))) {
-            notes.add(ImportNote.changed(
-                    placed.guessed()
-                            ? "Nothing shows that %1$s leads to the worker '%2$s', so its new server lines name that worker. Cached lines work on any worker. To keep the address or choose its worker, use --node NODE=%1$s."
-                                    .formatted(address, name(worker))
-                            : "Server lines name %s, which must lead to the worker '%s'."
-                                    .formatted(address, name(worker))));
+            String sentence = switch (placed.lead()) {
+                case HERE -> "Server lines name %1$s, which must lead to the worker '%2$s'.";
+                case UNKNOWN ->
+                    "Nothing shows that %1$s leads to the worker '%2$s', but its new server lines work only there. Cached lines work on any worker. To choose another, use --node NODE=%1$s.";
+                case ELSEWHERE ->
+                    "%1$s is another worker, so the new server lines of '%2$s' name that worker's own address.";
+            };
+            notes.add(ImportNote.changed(sentence.formatted(address, name(worker))));
         }
     }
 }

@@ -32,6 +32,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class InboundTranslator {
     private static final Pattern LOCAL_PORT = Pattern.compile("(?:127\\.0\\.0\\.1:|localhost:)?(\\d{1,5})");
 
+    /** Stands in for a Unix socket, which the confined VPN core cannot open. */
+    private static final int PORT_FOR_SOCKET = 9443;
+
     private final PanelInbound inbound;
     private final PanelFiles files;
     private final JsonNode stream;
@@ -71,6 +74,10 @@ final class InboundTranslator {
                 .filter(target -> HostLiterals.parse(target.replaceFirst(":[0-9]+$", ""))
                         .filter(address -> !SpecialNetworks.isPublic(address))
                         .isPresent());
+    }
+
+    private boolean isSocket() {
+        return target().matches("[/@].+");
     }
 
     private String target() {
@@ -136,7 +143,16 @@ final class InboundTranslator {
         body.setAll(new HostTranslator(inbound, stack(), workerAddress, notes).settings(hosts));
         if (inbound.security().equals("reality")) {
             addReality(body);
-            if (body.has("localPort")) {
+            if (isSocket()) {
+                notes.add(ImportNote.changed(
+                        "Its site is on the Unix socket %s, which Covey cannot open. Let that web server also listen on 127.0.0.1:%d%s, or nobody can connect."
+                                .formatted(
+                                        DisplayNames.abbreviated(target(), 100),
+                                        PORT_FOR_SOCKET,
+                                        body.path("proxyProtocol").asBoolean(false)
+                                                ? " with the PROXY protocol"
+                                                : "")));
+            } else if (body.has("localPort")) {
                 notes.add(ImportNote.changed(
                         "Strangers who connect to it reach port %d of the worker itself. That must be your web server."
                                 .formatted(body.path("localPort").asInt())));
@@ -167,7 +183,7 @@ final class InboundTranslator {
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .toList();
-        String target = target();
+        String target = isSocket() ? String.valueOf(PORT_FOR_SOCKET) : target();
         Matcher local = LOCAL_PORT.matcher(target);
         if (local.matches() && !names.isEmpty()) {
             body.put("masquerade", names.getFirst())

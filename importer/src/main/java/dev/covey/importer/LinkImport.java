@@ -104,6 +104,7 @@ final class LinkImport {
                         .put("software", EnumNames.of(software))
                         .put("enabled", false));
         keepTitle(links.title());
+        keepSupportUrl(links.supportUrl());
         return urls;
     }
 
@@ -135,6 +136,26 @@ final class LinkImport {
             client.update(ImportClient.SELF, Json.object().put("profileTitle", title));
             notes.add(
                     ImportNote.changed("The panel's title '%s' becomes the cluster's profile title.".formatted(title)));
+        }
+    }
+
+    /** The panels have a link to nobody, or to their makers, as the default. */
+    private void keepSupportUrl(String url) {
+        if (url.matches("|https://(t\\.me|(dummy\\.)?docs\\.rw|remna\\.st)/?")) {
+            return;
+        }
+        boolean unset = client.api()
+                .get(ImportClient.SELF)
+                .json()
+                .path("supportUrl")
+                .asString("")
+                .isEmpty();
+        String shown = DisplayNames.abbreviated(url, 100);
+        if (unset && url.matches("https?://[!-z]{1,200}")) {
+            client.update(ImportClient.SELF, Json.object().put("supportUrl", url));
+            notes.add(ImportNote.changed("The panel's support URL %s becomes the cluster's.".formatted(shown)));
+        } else {
+            notes.add(ImportNote.dropped("The panel's support URL %s stays behind.".formatted(shown)));
         }
     }
 }

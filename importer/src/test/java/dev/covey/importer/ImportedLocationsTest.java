@@ -48,20 +48,54 @@ final class ImportedLocationsTest {
     @ParameterizedTest
     @CsvSource({
         "w1, '', us.example.com, de.example.com",
-        "w1 w2, '', 192.0.2.1, 192.0.2.2",
-        "w3 w2 w1, '', 192.0.2.3, 192.0.2.2",
-        "w1=de.example.com w2, '', 192.0.2.2, de.example.com",
-        "w1 w2, 192.0.2.2, us.example.com, 192.0.2.1"
+        "w1 w2, '', us.example.com, de.example.com",
+        "w3 w2 w1, '', us.example.com, de.example.com",
+        "w1=de.example.com w2, '', us.example.com, de.example.com",
+        "w1 w2, 192.0.2.2, us.example.com, de.example.com"
     })
     void usersKeepTheirLocationsWithTheirNamesAndOrder(String nodes, String usInDns, String us, String de) {
         cluster.dns.put("us.example.com", List.of(usInDns));
         run(nodes.split(" "));
         assertThat(cluster.lines("ben_50"))
                 .extracting(line -> line.get("ps") + " " + line.get("add") + " " + line.get("fp"))
-                .containsExactly("USA, east " + us + " chrome", "Germany 50.0 GB " + de + " firefox");
+                .containsExactly("USA, east " + us + " chrome", "Germany 53.7 GB " + de + " firefox");
         var rows = cluster.fixture.rowRevisions();
         run();
         assertThat(cluster.fixture.rowRevisions()).as("after another import").isEqualTo(rows);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', us.example.com", "192.0.2.1, us.example.com 192.0.2.2"})
+    void onlyALocationThatHidesNothingIsSpreadOverTheWorkers(String inDns, String addresses) throws SQLException {
+        PanelSample.change(file, "DELETE FROM hosts WHERE id != 2");
+        cluster.dns.put("us.example.com", List.of(inDns));
+
+        run("w1", "w2");
+
+        List<String> handedOut = cluster.api
+                .get(ImportClient.SELF + "/inbounds")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(inbound -> inbound.path("listed").asBoolean())
+                .map(inbound -> inbound.at("/advertise/0")
+                        .asString(inbound.path("nodeName").asString().replace("w", "192.0.2.")))
+                .toList();
+        assertThat(handedOut).containsExactlyInAnyOrder(addresses.split(" "));
+    }
+
+    @Test
+    void aSiteOnAUnixSocketGetsAPortAndTheSupportUrlIsKept() throws IOException {
+        Path config = file.resolveSibling("xray_config.json");
+        Files.writeString(
+                config,
+                Files.readString(config)
+                        .replaceAll("(\"(dest|target)\": *)\"[a-z.]+:443\"", "$1\"/dev/shm/nginx.sock\""));
+        Files.writeString(file.resolveSibling(".env"), "SUB_SUPPORT_URL=https://t.me/help\n");
+
+        assertThat(run("w1").inbounds().toString()).contains("/dev/shm/nginx.sock", "127.0.0.1:9443");
+        assertThat(cluster.api.get(ImportClient.SELF).json().path("supportUrl").asString())
+                .isEqualTo("https://t.me/help");
     }
 
     @Test
@@ -111,6 +145,7 @@ final class ImportedLocationsTest {
     @Test
     void aChangeThatBreaksCachedLinesIsPlannedAndNeedsAConfirmation() {
         run("w1");
+        new PanelSwitch(cluster.api, "old").set(true);
         cluster.api.post(ImportClient.SELF + "/routes", Map.of("name", "new"));
         String inbound = ImportClient.path("inbounds", REALITY);
         Map.<String, Object>of(
@@ -118,6 +153,8 @@ final class ImportedLocationsTest {
                         "new",
                         "port",
                         444,
+                        "enabled",
+                        false,
                         "serverNames",
                         List.of("example.org"),
                         "shortIds",

@@ -122,7 +122,7 @@ final class MarzbanAccounts {
     }
 
     /** Without a prefix, subscription URLs have the address at which an administrator opened the panel. */
-    PanelLinks links(Map<String, String> variables, String prefix, String title) {
+    PanelLinks links(Map<String, String> variables, String prefix, String title, String supportUrl) {
         List<String> secrets = database.rows("jwt").stream()
                 .map(row -> row.text("secret_key"))
                 .limit(1)
@@ -143,6 +143,12 @@ final class MarzbanAccounts {
                 .distinct()
                 .toList();
         return new PanelLinks(
-                urls, Map.of(), secrets, certificate, variables.getOrDefault("UVICORN_SSL_KEYFILE", ""), title);
+                urls,
+                Map.of(),
+                secrets,
+                certificate,
+                variables.getOrDefault("UVICORN_SSL_KEYFILE", ""),
+                title,
+                supportUrl);
     }
 }

@@ -48,7 +48,8 @@ final class MarzbanReader {
         PanelLinks links = accounts.links(
                 variables,
                 variables.getOrDefault("XRAY_SUBSCRIPTION_URL_PREFIX", ""),
-                variables.getOrDefault("SUB_PROFILE_TITLE", ""));
+                variables.getOrDefault("SUB_PROFILE_TITLE", ""),
+                variables.getOrDefault("SUB_SUPPORT_URL", ""));
         return new PanelData(
                 PanelData.installationOf(links.secrets().stream()), inbounds, users, links, config.notes());
     }

@@ -12,6 +12,7 @@ import java.util.Map;
  * @param secrets the keys that sign tokens
  * @param certificateFile the panel's path of its HTTPS certificate; empty for none
  * @param title the name that apps show; empty for none
+ * @param supportUrl where users get help; empty for none
  */
 public record PanelLinks(
         List<String> urls,
@@ -19,7 +20,8 @@ public record PanelLinks(
         List<String> secrets,
         String certificateFile,
         String keyFile,
-        String title) {
+        String title,
+        String supportUrl) {
     /** Joins an origin and a path, each with or without slashes at its ends. */
     static String url(String origin, String path) {
         String base = origin.contains("://") ? origin : "https://" + origin;

@@ -73,7 +73,8 @@ final class PasarGuardReader {
         PanelLinks links = accounts.links(
                 files.variables("pasarguard"),
                 subscription.path("url_prefix").asString(""),
-                subscription.path("profile_title").asString(""));
+                subscription.path("profile_title").asString(""),
+                subscription.path("support_url").asString(""));
         return new PanelData(
                 PanelData.installationOf(links.secrets().stream()),
                 List.copyOf(inbounds.values()),

@@ -121,7 +121,14 @@ final class RemnawaveReader {
                 .filter(secret -> !secret.isEmpty())
                 .toList();
         String title = setting("custom_response_headers").path("profile-title").asString("");
-        return new PanelLinks(List.of(url), Map.of(), secrets, "", "", title.replace("rwEncodeBase64:", ""));
+        return new PanelLinks(
+                List.of(url),
+                Map.of(),
+                secrets,
+                "",
+                "",
+                title.replace("rwEncodeBase64:", ""),
+                setting("custom_response_headers").path("support-url").asString(""));
     }
 
     private PanelUser user(SourceRow row) {

@@ -163,14 +163,14 @@ final class XuiReader {
     private PanelLinks links() {
         Map<String, String> formats = new TreeMap<>();
         if (!setting("subJsonEnable", "true").equals("false")) {
-            formats.put(url("subJson", "/json/"), "xray");
+            urls("subJson", "/json/").forEach(url -> formats.put(url, "xray"));
         }
         if (!setting("subClashEnable", "true").equals("false")) {
-            formats.put(url("subClash", "/clash/"), "mihomo");
+            urls("subClash", "/clash/").forEach(url -> formats.put(url, "mihomo"));
         }
         List<String> urls = setting("subEnable", "true").equals("false")
                 ? List.of()
-                : Stream.concat(Stream.of(url("sub", "/sub/")), formats.keySet().stream())
+                : Stream.concat(urls("sub", "/sub/"), formats.keySet().stream())
                         .distinct()
                         .toList();
         return new PanelLinks(
@@ -179,17 +179,19 @@ final class XuiReader {
                 List.of(),
                 setting("subCertFile", ""),
                 setting("subKeyFile", ""),
-                setting("subTitle", ""));
+                setting("subTitle", ""),
+                setting("subSupportUrl", ""));
     }
 
-    private String url(String prefix, String defaultPath) {
+    /** A URI is that of a proxy, which goes on forwarding to the panel's own port. */
+    private Stream<String> urls(String prefix, String defaultPath) {
         String origin = "%s://%s:%s"
                 .formatted(
                         setting("subCertFile", "").isEmpty() ? "http" : "https",
                         setting("subDomain", "*"),
                         setting("subPort", "2096"));
-        return PanelLinks.url(
-                setting(prefix + "URI", PanelLinks.url(origin, setting(prefix + "Path", defaultPath))), "");
+        String own = PanelLinks.url(origin, setting(prefix + "Path", defaultPath));
+        return Stream.of(PanelLinks.url(setting(prefix + "URI", own), ""), own).distinct();
     }
 
     private String setting(String key, String byDefault) {

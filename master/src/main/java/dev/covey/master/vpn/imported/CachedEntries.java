@@ -33,8 +33,23 @@ public final class CachedEntries {
         var next = after.getIfReadable(VpnKinds.INBOUND, id);
         return old.isEmpty() || next.isEmpty()
                 ? Stream.empty()
-                : cause(old.get().spec(), next.get().spec()).stream()
+                : cause(old.get().spec(), next.get().spec())
+                        .or(() -> disabled(old.get().spec(), next.get().spec(), after))
+                        .stream()
                         .flatMap(cause -> warning(old.get(), cause, before));
+    }
+
+    /** The inbounds of a panel that has been stopped are meant to close. */
+    private static Optional<String> disabled(InboundSpec old, InboundSpec next, Resources resources) {
+        return Optional.of("it is disabled")
+                .filter(_ -> old.settings().enabled()
+                        && !next.settings().enabled()
+                        && resources.stream(VpnKinds.PANEL)
+                                .anyMatch(panel -> panel.spec().enabled()
+                                        && resources
+                                                .view()
+                                                .get(PanelIndex.routeRow(panel.id(), old.route()))
+                                                .isPresent()));
     }
 
     private static Optional<String> cause(InboundSpec old, InboundSpec next) {
