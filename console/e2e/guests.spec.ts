@@ -55,9 +55,9 @@ test("refusing to destroy data returns to the form that is still open", async ({
   await page.getByRole("menuitem", { name: "Edit…" }).click();
   await choose(page, "Image", "next");
   await page.getByRole("button", { name: "Save" }).click();
-  await page.getByRole("button", { name: "Keep the data" }).click();
+  await page.getByRole("button", { name: "Change nothing" }).click();
   await expect(dialogOf(page)).toContainText("The data is kept");
   await page.getByRole("button", { name: "Save" }).click();
-  await page.getByRole("button", { name: "Destroy the data" }).click();
+  await page.getByRole("button", { name: "Accept the loss" }).click();
   await expect(page.getByText("wiki is changed").first()).toBeVisible();
 });

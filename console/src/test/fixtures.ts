@@ -135,6 +135,7 @@ export function route(name: string, createdAt = META.createdAt): Route {
     splitList: "",
     splitListName: "",
     inbounds: [],
+    online: 0,
     status: { inbounds: 0, live: 0 },
   };
 }

@@ -9,6 +9,7 @@ import { useItems } from "~/platform/live/hooks";
 import { Card, CardHead } from "~/platform/ui/Card";
 import { CopyLine } from "~/platform/ui/Copy";
 import { FieldFrame } from "~/platform/ui/Field";
+import { Notice } from "~/platform/ui/Notice";
 import { Skeleton } from "~/platform/ui/Skeleton";
 import { SettingsForm } from "./SettingsForm";
 
@@ -52,6 +53,7 @@ function Form({ self }: { self: Cluster }) {
           hint="The only addresses that users get, separated by commas. New subscription URLs use the first."
           placeholder="https://news.example.org/feed"
         />
+        <AddressesInUse />
         <form.Text
           name="subscriptionPort"
           label="Subscription port"
@@ -98,6 +100,24 @@ function Form({ self }: { self: Cluster }) {
         <CaDigest />
       </SettingsForm>
     </Card>
+  );
+}
+
+/** Shows where users last fetched their subscriptions, so that an old address is ended in time. */
+function AddressesInUse() {
+  const { data } = useQuery({
+    queryKey: ["subscription-addresses"],
+    queryFn: ({ signal }) => call(apiPath("subscription-addresses"), { signal }),
+    gcTime: 0,
+  });
+  return data === undefined || data.items.length === 0 ? null : (
+    <Notice tone="info" title="Where users last fetched their subscriptions">
+      {data.items.map(({ url, users, recentUsers }) => (
+        <div key={url}>
+          {url}: {users.toLocaleString("en")} ({recentUsers.toLocaleString("en")} in the last week)
+        </div>
+      ))}
+    </Notice>
   );
 }
 

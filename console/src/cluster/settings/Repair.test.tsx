@@ -16,6 +16,6 @@ test("an unreadable row is deleted only after a warning", async ({ page, enter, 
   await cluster.control("damage", { row: `r/user/${id}` });
   await enter("/settings/repair");
   await page.getByRole("button", { name: "Delete…" }).click();
-  await page.getByRole("button", { name: "Destroy the data" }).click();
+  await page.getByRole("button", { name: "Accept the loss" }).click();
   await expect(page.getByText("No row is unreadable.")).toBeVisible();
 });

@@ -108,11 +108,11 @@ test("a container's new image is saved only after a confirmation", async ({
   await choose(page, "Image", "next");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("is replaced by the new image")).toBeVisible();
-  await page.getByRole("button", { name: "Keep the data" }).click();
+  await page.getByRole("button", { name: "Change nothing" }).click();
   await expect(dialogOf(page)).toContainText("The data is kept");
   expect(await imageOf()).toBe(before);
   await page.getByRole("button", { name: "Save" }).click();
-  await page.getByRole("button", { name: "Destroy the data" }).click();
+  await page.getByRole("button", { name: "Accept the loss" }).click();
   await expect(page.getByText("wiki is changed").first()).toBeVisible();
   expect(await imageOf()).not.toBe(before);
 });

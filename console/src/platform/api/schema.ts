@@ -255,6 +255,7 @@ export interface CheckedLinks {
     link: string;
   }[];
   certificateWarning?: string;
+  addressWarning?: string;
 }
 
 export interface Claim {
@@ -2788,6 +2789,7 @@ export interface Route {
   splitList: string;
   splitListName: string;
   inbounds: string[];
+  online: number;
   status: {
     inbounds: number;
     live: number;
@@ -3142,6 +3144,17 @@ export interface Status {
     result: "open" | "refused" | "silent";
   }[];
   clockMillis: number;
+}
+
+export interface SubscriptionAddress {
+  url: string;
+  nodeNames: string[];
+  users: number;
+  recentUsers: number;
+}
+
+export interface SubscriptionAddresses {
+  items: SubscriptionAddress[];
 }
 
 export interface Syslog {
@@ -3911,6 +3924,7 @@ export interface User {
   planName?: string;
   ownerName?: string;
   online: number;
+  fetchedFrom?: string;
   imported?: Imported;
   status: UserStatus;
 }
@@ -5021,8 +5035,11 @@ export interface Paths {
   "users/{user}/qr": {
     GET: { query: { of?: string; revision?: number }; answer: Blob };
   };
+  "subscription-addresses": {
+    GET: { answer: SubscriptionAddresses };
+  };
   "/sub/{token}": {
-    GET: { query: { format?: string; route?: string }; answer: Blob };
+    GET: { query: { format?: string; route?: string; lang?: string }; answer: Blob };
   };
   "images": {
     GET: {
@@ -8373,7 +8390,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 0,
       maximum: 10000,
-      description: "The megabits per second that a user gets in each direction on each worker; 0 for no limit.",
+      description: "The whole megabits per second that a user gets in each direction on each worker; 0 for no limit.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
@@ -8418,7 +8435,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 0,
       maximum: 10000,
-      description: "The megabits per second that a user gets in each direction on each worker; 0 for no limit.",
+      description: "The whole megabits per second that a user gets in each direction on each worker; 0 for no limit.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
@@ -8489,7 +8506,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 0,
       maximum: 10000,
-      description: "The megabits per second that a user gets in each direction on each worker; 0 for no limit.",
+      description: "The whole megabits per second that a user gets in each direction on each worker; 0 for no limit.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
@@ -8549,7 +8566,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       minimum: 0,
       maximum: 10000,
-      description: "The megabits per second that a user gets in each direction on each worker; 0 for no limit.",
+      description: "The whole megabits per second that a user gets in each direction on each worker; 0 for no limit.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },

@@ -39,16 +39,16 @@ export function DataLossPrompt() {
     setQuestions((all) => all.filter((each) => each !== question));
   };
   return (
-    <Dialog title="This destroys data" focus={cancel} onClose={() => answer(false)}>
+    <Dialog title="Confirm a loss" focus={cancel} onClose={() => answer(false)}>
       <DialogBody>
         <DataLoss losses={question.losses} />
       </DialogBody>
       <DialogFooter>
         <Button ref={cancel} onClick={() => answer(false)}>
-          Keep the data
+          Change nothing
         </Button>
         <Button look="danger" onClick={() => answer(true)}>
-          Destroy the data
+          Accept the loss
         </Button>
       </DialogFooter>
     </Dialog>

@@ -83,8 +83,8 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
         <FieldStack>
           {props.children}
           {waiting ? <Skeleton rows={2} /> : null}
-          {planned && plan.data ? <PlanView plan={plan.data} /> : null}
           {refusal === undefined || may ? <DataLoss losses={losses} /> : null}
+          {planned && plan.data ? <PlanView plan={plan.data} /> : null}
           {may ? (
             <Switch
               label="Proceed despite lower fault tolerance"

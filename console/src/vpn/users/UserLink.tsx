@@ -59,6 +59,9 @@ export default function UserLink(props: { item: User; onClose(): void }) {
           {of === "subscription" && data?.certificateWarning ? (
             <LinkWarning warning={data.certificateWarning} link={data.subscriptionUrl} />
           ) : null}
+          {of === "subscription" && data?.addressWarning ? (
+            <Notice tone="warn">{data.addressWarning}</Notice>
+          ) : null}
           {asked.isPending ? <Skeleton rows={2} height={120} /> : null}
           {asked.isError ? <Notice tone="bad">{asProblem(asked.error).detail}</Notice> : null}
           {text === undefined ? null : (

@@ -120,7 +120,7 @@ public sealed interface Problem {
         @Override
         public String message() {
             String more = losses.size() == 1 ? "" : " The plan lists %d more.".formatted(losses.size() - 1);
-            return "This destroys data. %s%s To confirm it, repeat the request with %s=true."
+            return "This needs a confirmation. %s%s To confirm it, repeat the request with %s=true."
                     .formatted(losses.getFirst(), more, CONFIRMATION);
         }
     }

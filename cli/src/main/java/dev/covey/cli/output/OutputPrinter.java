@@ -117,9 +117,9 @@ public final class OutputPrinter {
             document(plan);
             return;
         }
+        PlanEntry.losses(CellFormatter.texts(plan.destroys())).forEach(out::println);
         PlanEntry.of(plan).forEach(entry -> lines(entry.lines()));
         plan.effects().forEach(effect -> out.println(CellFormatter.text(effect)));
-        PlanEntry.losses(CellFormatter.texts(plan.destroys())).forEach(out::println);
         if (plan.hasRefusal()) {
             out.println(
                     "It would be refused: " + CellFormatter.text(plan.refusal().detail()));

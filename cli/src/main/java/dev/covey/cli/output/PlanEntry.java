@@ -41,10 +41,10 @@ public record PlanEntry(String action, String title, List<Field> fields, List<St
         return new PlanEntry(action, CellFormatter.text("%s '%s'".formatted(kind, name)), fields, List.of());
     }
 
-    /** Returns the lines that mark the data which a write destroys. */
+    /** Returns the lines that mark what a write destroys: data, or the access of users. */
     public static List<String> losses(List<String> sentences) {
         return sentences.stream()
-                .map(sentence -> "! Destroys data: " + sentence)
+                .map(sentence -> "! Needs a confirmation: " + sentence)
                 .toList();
     }
 

@@ -16,6 +16,9 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.master.vpn.addresses.AddressUsers;
+import dev.covey.master.vpn.addresses.EndedAddresses;
+import dev.covey.master.vpn.addresses.FetchRecorder;
 import dev.covey.master.vpn.assignments.UserAssigner;
 import dev.covey.master.vpn.assignments.UserCatalog;
 import dev.covey.master.vpn.connections.ConnectionLogEndpoints;
@@ -28,6 +31,7 @@ import dev.covey.master.vpn.exits.ExitStatusController;
 import dev.covey.master.vpn.history.TrafficCompactor;
 import dev.covey.master.vpn.history.TrafficEndpoints;
 import dev.covey.master.vpn.history.TrafficHistory;
+import dev.covey.master.vpn.imported.BackgroundWriter;
 import dev.covey.master.vpn.imported.CachedEntries;
 import dev.covey.master.vpn.imported.ImportedUserWrites;
 import dev.covey.master.vpn.imported.LinkUseRecorder;
@@ -68,6 +72,7 @@ import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The VPN as a master runs it: users, the inbounds that they connect to, and the subscriptions that their apps fetch.
@@ -113,10 +118,16 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
                 new RoutingSnapshotCache(
                         state.metrics(), machine.clock(), api.dependencies().self()),
                 new AccountDetailsLoader(devices::register, history(api)));
-        var linkUses = new LinkUseRecorder(api.executor(), api.forwarder(), machine.tasks(), api.ids());
+        var writer = new BackgroundWriter(api.executor(), api.forwarder(), machine.tasks(), api.ids());
+        var linkUses = new LinkUseRecorder(api.executor(), writer);
+        var fetches =
+                new FetchRecorder(api.executor(), writer, api.dependencies().self());
+        subscriptions.onFetch(
+                (user, client) -> client.address().ifPresent(address -> fetches.fetched(user, address, client.page())));
         subscriptions.onImportedUrl(linkUses::used);
         api.add(new UserLinkEndpoints(api.executor(), subscriptions, machine.time()).endpoints());
-        api.add(List.of(devices.endpoint(), linkUses.endpoint()));
+        api.add(List.of(
+                devices.endpoint(), linkUses.endpoint(), fetches.endpoint(), AddressUsers.endpoint(api.executor())));
         api.add(new SubscriptionEndpoint(subscriptions).endpoints());
         api.add(new SubscriptionRelayEndpoints(api.reader(), subscriptions).endpoints());
 
@@ -187,7 +198,8 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
 
     @Override
     public List<DataLossRule> dataLossRules() {
-        return List.of(CachedEntries.RULE);
+        return Stream.concat(Stream.of(CachedEntries.RULE), EndedAddresses.RULES.stream())
+                .toList();
     }
 
     @Override

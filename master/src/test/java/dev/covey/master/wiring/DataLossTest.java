@@ -177,7 +177,7 @@ final class DataLossTest {
 
         Ended unconfirmed = cluster.covey(command);
         assertThat(unconfirmed.exit()).as(unconfirmed.toString()).isEqualTo(2);
-        assertThat(unconfirmed.out() + unconfirmed.err()).contains("! Destroys data: ", loss, "--yes");
+        assertThat(unconfirmed.out() + unconfirmed.err()).contains("! Needs a confirmation: ", loss, "--yes");
         assertThat(rows()).isEqualTo(before);
 
         cluster.covey(command + " --yes").succeeded();
@@ -252,8 +252,8 @@ final class DataLossTest {
                 .isEqualTo("changed");
 
         String command = "instance update --filter name=blog --image next";
-        assertThat(cluster.covey(command + " --plan").succeeded()).contains("! Destroys data: ");
-        assertThat(cluster.covey(command).err()).contains("! Destroys data: ", "--yes");
+        assertThat(cluster.covey(command + " --plan").succeeded()).contains("! Needs a confirmation: ");
+        assertThat(cluster.covey(command).err()).contains("! Needs a confirmation: ", "--yes");
         assertThat(cluster.covey(command + " --yes").succeeded()).contains("1 changed");
     }
 
@@ -269,7 +269,7 @@ final class DataLossTest {
             throws IOException {
         String apply = apply(document) + " " + option;
         Map<String, Long> before = rows();
-        assertThat(cluster.covey(apply + " --plan").succeeded()).contains("! Destroys data: ", loss);
+        assertThat(cluster.covey(apply + " --plan").succeeded()).contains("! Needs a confirmation: ", loss);
         assertThat(cluster.covey(apply + " --plan -o json").succeeded()).contains("\"destroys\":[\"");
         Ended unconfirmed = cluster.covey(apply);
         assertThat(unconfirmed.exit()).isEqualTo(2);
@@ -277,7 +277,7 @@ final class DataLossTest {
         assertThat(rows()).isEqualTo(before);
 
         cluster.covey(apply + " --yes").succeeded();
-        assertThat(cluster.covey(apply + " --plan").succeeded()).doesNotContain("Destroys data");
+        assertThat(cluster.covey(apply + " --plan").succeeded()).doesNotContain("Needs a confirmation");
     }
 
     @Test

@@ -21,7 +21,8 @@ import java.util.Optional;
  * @param routes The routes that its users may use; none for all.
  * @param deviceLimit How many devices may fetch the subscription; 0 for any number.
  * @param addressLimit From how many addresses a user may connect at once; 0 for any number.
- * @param speedLimitMbps The megabits per second that a user gets in each direction on each worker; 0 for no limit.
+ * @param speedLimitMbps The whole megabits per second that a user gets in each direction on each worker; 0 for no
+ *     limit.
  */
 public record PlanSpec(
         @Setting(byDefault = "0", option = "--limit", format = ValueFormat.TRAFFIC, min = 0)

@@ -412,7 +412,7 @@ public final class ProjectCommands {
         confirm.ask("Delete project '%s'".formatted(get(options, name).name()));
         var client = options.client().confirmingWith(losses -> {
             options.output().warnOfLosses(losses);
-            confirm.ask("Destroy this data");
+            confirm.ask("Accept this loss");
         });
         await(options, follow, client.delete(ApiRequests.of(ALL, name) + (volumes ? "?volumes=true" : "")));
     }

@@ -8,8 +8,10 @@ import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.KindWriter;
 import dev.covey.cli.command.ListOptions;
+import dev.covey.cli.command.UserTerminal;
 import dev.covey.cli.command.WriteHook;
 import dev.covey.cli.json.JsonView;
+import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TerminalQrCode;
 import dev.covey.cli.output.TextTable;
@@ -47,7 +49,29 @@ public final class UserCommands {
             options.output().lines(links.links().stream().map(l -> l.link()).toList());
         } else {
             options.output().value(links.subscriptionUrl());
+            // Scripts get the URL alone, also if they merge the two outputs.
+            if (links.hasAddressWarning() && UserTerminal.find().isPresent()) {
+                options.output()
+                        .note(CellFormatter.text(links.addressWarning())
+                                + " See 'covey cluster update --subscription-urls'.");
+            }
         }
+    }
+
+    @Command(name = "addresses", description = "Lists the addresses at which users last fetched their subscriptions.")
+    void addresses(@Mixin GlobalOptions options) {
+        var all = Api.SubscriptionAddresses.of(options.client().get(ApiRequests.of("subscription-addresses")));
+        options.output()
+                .list(
+                        all.json(),
+                        all.items().stream()
+                                .map(each -> new TableRow()
+                                        .text("URL", each.url())
+                                        .text("NODES", each.nodeNames())
+                                        .text("USERS", each.usersJson())
+                                        .text("LAST 7 DAYS", each.recentUsersJson()))
+                                .toList(),
+                        "No user has fetched a subscription yet.");
     }
 
     @Command(name = "export-csv", description = "Prints users as CSV, without their subscription URLs.")

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription;
 
+import dev.covey.master.vpn.addresses.FetchAddress;
 import dev.covey.master.vpn.devices.DeviceInfo;
 import dev.covey.master.vpn.subscription.format.RequestedFormat;
 import dev.covey.master.vpn.subscription.profile.AccountDetails;
@@ -11,19 +12,25 @@ import java.util.Optional;
  *
  * @param page whether it gets the web page
  * @param device absent unless it sent an id and gets an app's format
+ * @param address absent without a Host header, and from nodes of 0.1.0
  */
-public record SubscriptionClient(boolean page, Optional<DeviceInfo> device) {
+public record SubscriptionClient(boolean page, Optional<DeviceInfo> device, Optional<FetchAddress> address) {
     /** An app that sends no device id. */
-    public static final SubscriptionClient UNKNOWN = new SubscriptionClient(false, Optional.empty());
+    public static final SubscriptionClient UNKNOWN = new SubscriptionClient(false, Optional.empty(), Optional.empty());
 
     /** Returns the client of a request. */
     public static SubscriptionClient of(SubscriptionRequest request) {
         return RequestedFormat.of(request.format(), request.accept(), request.userAgent())
                 .map(format -> switch (format) {
-                    case RequestedFormat.Page _ -> new SubscriptionClient(true, Optional.empty());
-                    case RequestedFormat.File _ -> new SubscriptionClient(false, request.device());
+                    case RequestedFormat.Page _ -> new SubscriptionClient(true, Optional.empty(), request.address());
+                    case RequestedFormat.File _ -> new SubscriptionClient(false, request.device(), request.address());
                 })
                 .orElse(UNKNOWN);
+    }
+
+    /** Returns a copy that has come through the node with this id, whatever that node has claimed. */
+    public SubscriptionClient through(String node) {
+        return new SubscriptionClient(page, device, address.map(each -> each.on(node)));
     }
 
     /** Returns whether the device limit keeps the servers from this app. */

@@ -19,6 +19,9 @@ public final class SubscriptionEndpoint {
     private static final QueryParameter ROUTE =
             QueryParameter.text("route", "The name of the only route to include in an app's profile.");
 
+    private static final QueryParameter LANGUAGE =
+            QueryParameter.text("lang", "The ISO 639-1 code of the language. Default: by Accept-Language.");
+
     private final SubscriptionService subscriptions;
 
     /** Creates the endpoints. */
@@ -35,7 +38,7 @@ public final class SubscriptionEndpoint {
                                 "subscription",
                                 "Returns a user's subscription in the client app's format.",
                                 "text/plain")
-                        .with(FORMAT, ROUTE),
+                        .with(FORMAT, ROUTE, LANGUAGE),
                 this::answer));
     }
 
@@ -54,7 +57,8 @@ public final class SubscriptionEndpoint {
                 DeviceInfo.of(request),
                 Optional.empty(),
                 request.target().parameter(ROUTE.name()),
-                request.header("Accept-Language"));
+                request.target().parameter(LANGUAGE.name()).or(() -> request.header("Accept-Language")),
+                request.target().path().replaceFirst("/[^/]*$", ""));
     }
 
     static ApiResponse write(SubscriptionResponse response) {

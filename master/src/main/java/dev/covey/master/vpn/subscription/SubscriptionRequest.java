@@ -1,6 +1,10 @@
 package dev.covey.master.vpn.subscription;
 
+import dev.covey.master.vpn.addresses.FetchAddress;
 import dev.covey.master.vpn.devices.DeviceInfo;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.cluster.SubscriptionUrl;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -13,7 +17,8 @@ import java.util.Optional;
  * @param device from the headers that name it
  * @param importedUrl present if the token is an imported subscription URL's
  * @param route the query parameter
- * @param acceptLanguage the header
+ * @param acceptLanguage the header, or the language that a visitor has chosen
+ * @param path what precedes the token, without the last slash
  */
 public record SubscriptionRequest(
         String token,
@@ -24,7 +29,10 @@ public record SubscriptionRequest(
         Optional<DeviceInfo> device,
         Optional<ImportedUrl> importedUrl,
         Optional<String> route,
-        Optional<String> acceptLanguage) {
+        Optional<String> acceptLanguage,
+        String path) {
+
+    private static final int MAX_HOST_LENGTH = 260;
 
     /** A request to one of Covey's own subscription URLs that asks for no language. */
     public SubscriptionRequest(
@@ -35,7 +43,17 @@ public record SubscriptionRequest(
             Optional<String> host,
             Optional<DeviceInfo> device,
             Optional<String> route) {
-        this(token, format, accept, userAgent, host, device, Optional.empty(), route, Optional.empty());
+        this(
+                token,
+                format,
+                accept,
+                userAgent,
+                host,
+                device,
+                Optional.empty(),
+                route,
+                Optional.empty(),
+                SubscriptionUrl.DEFAULT_PATH);
     }
 
     /** A request without a Host header or a device. */
@@ -46,7 +64,15 @@ public record SubscriptionRequest(
 
     SubscriptionRequest byImportedUrl(ImportedUrl link, Optional<String> itsFormat, Optional<String> itsUserAgent) {
         return new SubscriptionRequest(
-                token, itsFormat, accept, itsUserAgent, host, device, Optional.of(link), route, acceptLanguage);
+                token, itsFormat, accept, itsUserAgent, host, device, Optional.of(link), route, acceptLanguage, path);
+    }
+
+    /** Returns the URL without anything secret. A panel's path may hold a part of its token, so that is left out. */
+    Optional<FetchAddress> address() {
+        return host.map(name -> DisplayNames.prefix(name.toLowerCase(Locale.ROOT), MAX_HOST_LENGTH))
+                .map(name -> importedUrl
+                        .map(link -> new FetchAddress(link.url().replaceFirst("://.*", "://") + name, true, ""))
+                        .orElseGet(() -> new FetchAddress("https://" + name + path, false, "")));
     }
 
     /** Everything but the token. */

@@ -38,6 +38,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -55,6 +56,7 @@ public final class SubscriptionService {
     private final SecretUnsealer unsealer;
     private final InstantSource time;
     private volatile Consumer<Resource<UserSpec, UserStatus>> importedUrlUsed = _ -> {};
+    private volatile BiConsumer<String, SubscriptionClient> fetched = (_, _) -> {};
     private final RoutingSnapshotCache cache;
     private final AccountDetailsLoader details;
 
@@ -85,6 +87,11 @@ public final class SubscriptionService {
         importedUrlUsed = listener;
     }
 
+    /** Registers the listener that is told the id of each user who is found, and who has asked. It must not block. */
+    public void onFetch(BiConsumer<String, SubscriptionClient> listener) {
+        fetched = listener;
+    }
+
     /** Answers GET; for HEAD the caller leaves out the body. */
     public SubscriptionResponse answer(SubscriptionRequest request) {
         try {
@@ -102,7 +109,9 @@ public final class SubscriptionService {
      * @throws ProblemException if the user's secrets cannot be opened, or a new device cannot be recorded
      */
     public Optional<SubscriptionProfile> find(StoreView view, String token, SubscriptionClient client) {
-        return user(view, token).map(user -> details.addTo(profileOrLog(view, user, token), view, user, client));
+        var found = user(view, token);
+        found.ifPresent(user -> fetched.accept(user.id(), client));
+        return found.map(user -> details.addTo(profileOrLog(view, user, token), view, user, client));
     }
 
     private SubscriptionProfile profileOrLog(StoreView view, Resource<UserSpec, UserStatus> user, String token) {
@@ -154,7 +163,11 @@ public final class SubscriptionService {
             return SubscriptionResponse.refusal(400, "The format must be one of " + formats + ".");
         }
         return switch (requested.get()) {
-            case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile, messages));
+            case RequestedFormat.Page _ ->
+                SubscriptionHeaders.page(
+                        profile,
+                        SubscriptionPage.html(
+                                profile, messages, request.userAgent().orElse("")));
             case RequestedFormat.File(SubscriptionFormat format) ->
                 SubscriptionHeaders.forDevice(
                         request.route()

@@ -22,7 +22,7 @@ final class LinkCertificateCheck {
 
     /** Returns why apps will refuse the subscription URL; empty if there is no sign that they will. */
     static Optional<String> warning(Resources resources, String link, Instant now) {
-        String host = link.replaceFirst("^https://\\[?([^/\\]]*?)]?(:[0-9]+)?/.*", "$1");
+        String host = hostOf(link);
         List<String> named = resources.list(CoreKinds.NODE).stream()
                 .filter(node -> HostLiterals.same(node.spec().publicAddress(), host))
                 .map(Resource::id)
@@ -58,5 +58,10 @@ final class LinkCertificateCheck {
                 ends.isEmpty()
                         ? "The cluster has no publicly trusted certificate for %s.".formatted(host)
                         : "The certificate for %s has expired.".formatted(host));
+    }
+
+    /** Returns the host of a subscription URL, without brackets. */
+    static String hostOf(String link) {
+        return link.replaceFirst("^https://\\[?([^/\\]]*?)]?(:[0-9]+)?/.*", "$1");
     }
 }

@@ -10,6 +10,7 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.master.vpn.addresses.LastFetch;
 import dev.covey.master.vpn.devices.UserDevices;
 import dev.covey.master.vpn.imported.ImportedView;
 import dev.covey.master.vpn.limits.PlanTerms;
@@ -103,6 +104,7 @@ public final class UserKind {
                         Column.of("Expires", "expiresAt", ValueFormat.DATE)
                                 .orElse("{holdSeconds:seconds} after first use|never"),
                         Column.of("Online", "online"),
+                        Column.of("Fetched from", "fetchedFrom").detail(),
                         Column.of("Routes", "routeNames").orElse("all").detail(),
                         Column.of("Plan", "planName").detail(),
                         Column.of("Owner", "ownerName").detail(),
@@ -127,7 +129,11 @@ public final class UserKind {
             Instant since,
             @OmittedIfEmpty Optional<Instant> nextResetAt) {}
 
-    /** A VPN user as the API returns it. */
+    /**
+     * A VPN user as the API returns it.
+     *
+     * @param fetchedFrom The address at which the user last fetched the subscription, without the token.
+     */
     public record UserView(
             @FlattenedFields ResourceHeader header,
             long number,
@@ -139,6 +145,7 @@ public final class UserKind {
             @OmittedIfEmpty Optional<String> planName,
             @OmittedIfEmpty Optional<String> ownerName,
             int online,
+            @OmittedIfEmpty Optional<String> fetchedFrom,
             @OmittedIfEmpty Optional<ImportedView> imported,
             UserStatusView status) {
 
@@ -160,6 +167,8 @@ public final class UserKind {
                     spec.settings().plan().map(id -> context.name(VpnKinds.PLAN, id)),
                     spec.settings().owner().map(id -> context.name(CoreKinds.ADMIN, id)),
                     context.onlineUsers().contains(spec.number()) ? 1 : 0,
+                    LastFetch.of(context.resources().view(), resource.id())
+                            .map(last -> last.address().url()),
                     ImportedView.of(spec, context),
                     new UserStatusView(status.state(), status.since(), status.nextResetAt()));
         }
@@ -184,6 +193,7 @@ public final class UserKind {
 
     private static CommandPlan delete(Resource<UserSpec, UserStatus> user, ResourceChange change) {
         UserDevices.forgetAll(change.builder(), change.resources().view(), user.id());
+        LastFetch.forget(change.builder(), change.resources().view(), user.id());
         change.builder()
                 .delete(user)
                 .delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()));
@@ -214,6 +224,7 @@ public final class UserKind {
 
     private static CommandPlan revoke(Resource<UserSpec, UserStatus> user, ResourceChange change, StoreSealer seals) {
         UserDevices.forgetAll(change.builder(), change.resources().view(), user.id());
+        LastFetch.forget(change.builder(), change.resources().view(), user.id());
         UserSecrets secrets =
                 UserSecrets.make(user.key(), seals, change.context().ids());
         change.builder()

@@ -18,6 +18,7 @@ import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.UserLinks;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.model.vpn.VpnKinds;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,10 +38,12 @@ public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService su
      * A user's subscription URL and share links.
      *
      * @param certificateWarning Why most apps will refuse the subscription URL, if they will.
+     * @param addressWarning Why the subscription URL will not survive a move to another server, if it will not.
      */
     record CheckedLinks(
             @FlattenedFields UserLinks links,
-            @OmittedIfEmpty Optional<String> certificateWarning) {}
+            @OmittedIfEmpty Optional<String> certificateWarning,
+            @OmittedIfEmpty Optional<String> addressWarning) {}
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
@@ -65,7 +68,17 @@ public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService su
         ReadResult result = executor.reading(call);
         UserLinks links = links(call, result);
         return result.mark(ApiResponse.json(new CheckedLinks(
-                links, LinkCertificateCheck.warning(result.resources(), links.subscriptionUrl(), time.instant()))));
+                links,
+                LinkCertificateCheck.warning(result.resources(), links.subscriptionUrl(), time.instant()),
+                addressWarning(links))));
+    }
+
+    private static Optional<String> addressWarning(UserLinks links) {
+        return Optional.of(LinkCertificateCheck.hostOf(links.subscriptionUrl()))
+                .filter(HostLiterals::isAddress)
+                .map(
+                        "This URL works only while the cluster has the IP address %s. Give the cluster a name before you hand out URLs, so that you can move it."
+                                ::formatted);
     }
 
     private UserLinks links(ApiCall call, ReadResult result) {

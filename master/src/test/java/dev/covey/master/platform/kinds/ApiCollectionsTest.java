@@ -51,17 +51,18 @@ final class ApiCollectionsTest {
             "The active master holds them in memory.");
 
     /** Single documents that contain a short table. */
-    private static final Map<String, String> DOCUMENTS = Map.of(
-            SELF + "/backups", "The schedule, and the files that it retains.",
-            SELF + "/certificates", "A report on the nodes.",
-            SELF + "/firewall/nodes", "A report on the nodes.",
-            SELF + "/masters", "A report on the nodes.",
-            SELF + "/upgrade", "A report on the nodes.",
-            SELF + "/firewall/macros", "Built in.",
-            SELF + "/nodes/{node}/connections", "The answer to one question, with its gaps.",
-            SELF + "/config-files", "One tree, which is written and versioned as a unit.",
-            SELF + "/config-files/history", "A log of that tree.",
-            SELF + "/config-rules", "Stored as one row of that tree.");
+    private static final Map<String, String> DOCUMENTS = Map.ofEntries(
+            Map.entry(SELF + "/backups", "The schedule, and the files that it retains."),
+            Map.entry(SELF + "/certificates", "A report on the nodes."),
+            Map.entry(SELF + "/firewall/nodes", "A report on the nodes."),
+            Map.entry(SELF + "/masters", "A report on the nodes."),
+            Map.entry(SELF + "/upgrade", "A report on the nodes."),
+            Map.entry(SELF + "/subscription-addresses", "A report on the users."),
+            Map.entry(SELF + "/firewall/macros", "Built in."),
+            Map.entry(SELF + "/nodes/{node}/connections", "The answer to one question, with its gaps."),
+            Map.entry(SELF + "/config-files", "One tree, which is written and versioned as a unit."),
+            Map.entry(SELF + "/config-files/history", "A log of that tree."),
+            Map.entry(SELF + "/config-rules", "Stored as one row of that tree."));
 
     private static final Map<String, String> WITHOUT_BULK = Map.of(
             "/v1/clusters",

@@ -31,6 +31,12 @@ final class PageStylesheet {
             color:var(--soft)}
             .apps{display:flex;flex-wrap:wrap;gap:.5rem}
             .apps a{border:1px solid var(--edge);border-radius:.5rem;padding:.5rem .75rem}
+            .own{align-items:center;margin:.5rem 0}
+            .own a:first-child{flex:1;font-weight:600}
+            .own a:last-child{border:0}
+            nav{display:flex;flex-wrap:wrap;justify-content:flex-end;column-gap:1rem;font-size:.9rem}
+            nav a{padding:.25rem 0}
+            nav [aria-current]{color:var(--ink)}
             a{color:var(--accent);text-decoration:none}
             a:hover{text-decoration:underline}
             details{border-top:1px solid var(--edge)}

@@ -14,8 +14,10 @@ import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.UserStatus.State;
 import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /** Renders the subscription page as one self-contained HTML file without scripts. */
 public final class SubscriptionPage {
@@ -29,8 +31,11 @@ public final class SubscriptionPage {
     private final StringBuilder page = new StringBuilder(16 * 1024);
     private final MessageCatalog messages;
 
-    private SubscriptionPage(MessageCatalog messages) {
+    private final Optional<VisitorDevice> device;
+
+    private SubscriptionPage(MessageCatalog messages, Optional<VisitorDevice> device) {
         this.messages = messages;
+        this.device = device;
     }
 
     /** Returns the content security policy under which the page of a profile must be served. */
@@ -38,9 +43,9 @@ public final class SubscriptionPage {
         return profile.branding().logo().isEmpty() ? POLICY : POLICY + "; img-src data:";
     }
 
-    /** The page of a subscription, as HTML 5 in UTF-8. */
-    public static String html(SubscriptionProfile profile, MessageCatalog messages) {
-        return new SubscriptionPage(messages).render(profile);
+    /** The page of a subscription, as HTML 5 in UTF-8. The apps for the device of this User-Agent come first. */
+    public static String html(SubscriptionProfile profile, MessageCatalog messages, String userAgent) {
+        return new SubscriptionPage(messages, VisitorDevice.of(userAgent)).render(profile);
     }
 
     private String render(SubscriptionProfile profile) {
@@ -50,6 +55,7 @@ public final class SubscriptionPage {
         page.append("<meta name=\"color-scheme\" content=\"light dark\">\n<title>");
         page.append(escaped(profile.title())).append("</title>\n<style>").append(PageStylesheet.SHEET);
         page.append("</style>\n</head>\n<body>\n<main>\n");
+        languages();
         header(profile);
         account(profile);
         if (profile.entries().getFirst() instanceof Notice notice) {
@@ -135,11 +141,41 @@ public final class SubscriptionPage {
         if (profile.details().limitsDevices()) {
             page.append("<p>").append(text("subscription.deviceId")).append("</p>\n");
         }
-        page.append("<p class=\"apps\">");
+        apps(profile);
+        page.append("</section>\n");
+    }
+
+    private void apps(SubscriptionProfile profile) {
+        List<AppLink> others = new ArrayList<>();
         for (AppLink app : AppLink.values()) {
-            anchor(app.link(profile.url(), profile.title()), app.title());
+            device.flatMap(app::installPage)
+                    .ifPresentOrElse(
+                            install -> {
+                                page.append("<p class=\"apps own\">");
+                                anchor(app.link(profile.url(), profile.title()), app.title());
+                                anchor(install, messages.text("apps.install"));
+                                page.append("</p>\n");
+                            },
+                            () -> others.add(app));
         }
-        page.append("</p>\n</section>\n");
+        boolean folded = others.size() < AppLink.values().length;
+        page.append(folded ? "<details>\n<summary>" + text("apps.others") + "</summary>\n" : "");
+        page.append("<p class=\"apps\">");
+        others.forEach(app -> anchor(app.link(profile.url(), profile.title()), app.title()));
+        page.append(folded ? "</p>\n</details>\n" : "</p>\n");
+    }
+
+    /** The links keep the page's own URL, so they work at every address and without scripts. */
+    private void languages() {
+        page.append("<nav aria-label=\"").append(text("language.choose")).append("\">");
+        for (String code : MessageCatalog.languages()) {
+            page.append("<a lang=\"%1$s\" href=\"?format=html&amp;lang=%1$s\"%2$s>%3$s</a> "
+                    .formatted(
+                            code,
+                            code.equals(messages.language()) ? " aria-current=\"true\"" : "",
+                            escaped(MessageCatalog.choose(code, code).text("language.name"))));
+        }
+        page.append("</nav>\n");
     }
 
     private void lines(List<ProfileEntry> entries) {

@@ -5,18 +5,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.regex.Matcher;
 
 /**
- * Fills in the placeholders of display names for one user. The values have Marzban's notation, so that imported names
- * stay the same. That includes its units of 1,024, which apps use too.
+ * Fills in the placeholders of display names for one user. Amounts read as they do on the user's page.
  *
  * @param now cluster time
  */
 public record NameVariables(String user, AccountSummary account, Instant now) {
     private static final String UNLIMITED = "∞";
-    private static final List<String> UNITS = List.of("B", "KB", "MB", "GB", "TB", "PB", "EB");
 
     /** Returns the name for this user. An unknown placeholder stays as it is. */
     public String fill(String template) {
@@ -47,10 +44,6 @@ public record NameVariables(String user, AccountSummary account, Instant now) {
     }
 
     private static String amount(long bytes) {
-        if (bytes <= 0) {
-            return "0 B";
-        }
-        int unit = (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes)) / 10;
-        return (Math.round(100 * (bytes / Math.pow(1024, unit))) / 100.0) + " " + UNITS.get(unit);
+        return AmountFormatter.bytes(Math.max(0, bytes));
     }
 }

@@ -52,8 +52,10 @@ public record SubscriptionRelayEndpoints(StoreReader reader, SubscriptionService
     }
 
     private Object lookup(ApiRequest request) {
-        authenticate(request);
-        LookupRequest lookup = Json.read(request.json(), LookupRequest.class);
+        String node = authenticate(request).id();
+        LookupRequest sent = Json.read(request.json(), LookupRequest.class);
+        var lookup =
+                new LookupRequest(sent.token(), sent.client().map(client -> client.through(node)), sent.logoHash());
         return reader.confirmingDenial(
                 () -> new RelayResponder(subscriptions).lookup(reader.local().view(), lookup),
                 reply -> reply.profile().isEmpty());

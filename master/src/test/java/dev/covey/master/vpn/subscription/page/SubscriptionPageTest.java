@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SubscriptionPageTest {
     private static final String EVIL = "<img src=x onerror=\"alert('1')\">&";
@@ -43,13 +45,27 @@ class SubscriptionPageTest {
     }
 
     private static String html(SubscriptionProfile profile) {
-        return SubscriptionPage.html(profile, MessageCatalog.ENGLISH);
+        return SubscriptionPage.html(profile, MessageCatalog.ENGLISH, "");
     }
 
     private static ProfileEntry server(String name) {
         InboundEndpoint endpoint =
                 new InboundEndpoint("192.0.2.1", 443, "s.example", SubscriptionFixture.PUBLIC_KEY, "ab");
         return new ProfileEntry.Server(name, endpoint, SubscriptionFixture.credential(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Mozilla/5.0 (Linux; Android 14; Pixel 8) Chrome/126 Mobile   | 2dust/v2rayNG | Streisand
+            Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X)       | id6450534064  | Clash Verge
+            Mozilla/5.0 (Windows NT 10.0; Win64; x64) Firefox/127        | clash-verge   | v2rayNG
+            """)
+    void theAppsForTheVisitorsDeviceComeFirstWithLinksToInstallThem(String browser, String install, String other) {
+        String[] parts = SubscriptionPage.html(profile("VPN", "", server("Berlin")), MessageCatalog.ENGLISH, browser)
+                .split("Apps for other devices");
+
+        assertThat(parts[0]).contains(install, "lang=ru\">Русский").doesNotContain(other);
+        assertThat(parts[1]).contains(other);
     }
 
     @Test

@@ -61,7 +61,8 @@ final class RelayedBrandingTest {
                 Optional.empty(),
                 Optional.empty(),
                 none,
-                Optional.of(language));
+                Optional.of(language),
+                "/sub");
     }
 
     private void assertSameAsMaster(SubscriptionRelay relay, SubscriptionRequest request) {
