@@ -293,7 +293,7 @@ final class ApplyCommandTest {
         withoutWrite(exported).succeeded();
         withoutWrite(inbound.formatted(SECRET)).succeeded();
         assertThat(apply(inbound.formatted("another-key")).succeeded())
-                .contains("salamander")
+                .contains("1 updated")
                 .doesNotContain("another-key");
     }
 

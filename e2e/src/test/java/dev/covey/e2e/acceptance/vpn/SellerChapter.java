@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
@@ -52,6 +53,12 @@ record SellerChapter(VpnServiceTest.Hosts hosts, String route) {
                         return true;
                     })
                     .get();
+        } catch (ExecutionException e) {
+            throw new AssertionError(
+                    hosts.cluster().covey("events")
+                            + hosts.laptop().run("cat /root/xray.json")
+                            + apps.stream().map(RunningProcess::output).toList(),
+                    e.getCause());
         } finally {
             apps.forEach(RunningProcess::close);
             hosts.laptop().run("nft flush ruleset");
