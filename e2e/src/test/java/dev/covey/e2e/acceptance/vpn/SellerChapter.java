@@ -99,6 +99,12 @@ record SellerChapter(VpnServiceTest.Hosts hosts, String route) {
                         .until(() -> exit(SubscribedApp.XRAY, EchoInternet.DOMESTIC), seen -> !seen.equals(BLOCKED)))
                 .as("the first connection through a new core")
                 .isEqualTo(proxy.address());
+        // A subscription that is fetched while the inbounds start again may have no server.
+        await("the alarm about the core")
+                .until(() -> hosts.cluster().covey("events").contains("The VPN core was killed"));
+        await("all inbounds")
+                .until(() ->
+                        asked("inbounds").findValuesAsString("state").stream().allMatch("Active"::equals));
     }
 
     /** Connects to an address, and names the site only after Xray's own sniffer has given up. */
