@@ -2,42 +2,35 @@ package dev.covey.master.cluster.upgrade;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.cluster.membership.join.VersionSkewPolicy;
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.runtime.quorum.QuorumMember;
-import dev.covey.runtime.quorum.QuorumMembership;
-import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.UpgradeOrder;
 import dev.covey.wire.v1.UpgradeReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /** One master's run of an {@link UpgradeJob}. Blocks; for one thread, used once. */
 final class RollingUpgrade {
-    private static final Duration POLL = Duration.ofMillis(500);
+
     private static final Duration STAGE_TIMEOUT = Duration.ofMinutes(30);
-    private static final Duration QUORUM_TIMEOUT = Duration.ofMinutes(2);
+
     private static final int MAX_CONCURRENT_DOWNLOADS = 8;
 
     private final UpgradeJob job;
     private final JobContext context;
     private final UpgradeTarget target;
+    private final RollingRestart rolling;
 
     /** Covers a failed start and the node's own rollback. */
     private final Duration restartTimeout;
@@ -47,6 +40,7 @@ final class RollingUpgrade {
     RollingUpgrade(UpgradeJob job, JobContext context) {
         this.job = job;
         this.context = context;
+        this.rolling = new RollingRestart(context, job.quorum(), job.clock(), RollingUpgrade::stopped);
         this.target = context.parameters(UpgradeTarget.Parameters.class).target();
         this.restartTimeout = Duration.ofSeconds(target.timeoutSeconds()).plusMinutes(3);
     }
@@ -102,8 +96,8 @@ final class RollingUpgrade {
     }
 
     private UpgradeReport settled(Step step) throws InterruptedException {
-        return await(
-                step,
+        return rolling.await(
+                step.name(),
                 "answer",
                 restartTimeout,
                 () -> send(step, UpgradeOrder.Action.REPORT).filter(report -> !report.getSwitching()));
@@ -113,58 +107,28 @@ final class RollingUpgrade {
         context.step();
         batch.forEach(step -> send(step, UpgradeOrder.Action.STAGE));
         for (Step step : batch) {
-            await(
-                    step,
+            rolling.await(
+                    step.name(),
                     "unpack the package",
                     STAGE_TIMEOUT,
                     () -> send(step, UpgradeOrder.Action.STAGE).filter(UpgradeReport::getStaged));
         }
     }
 
-    /** A voter whose machine shuts down stays reachable while its singletons move away. */
-    private boolean isAnotherVoterLeaving(QuorumView view, String node) {
-        return view.member(node).filter(QuorumMember::votes).isPresent()
-                && view.voters().stream()
-                        .filter(voter -> !voter.node().equals(node))
-                        .flatMap(voter ->
-                                context
-                                        .resources()
-                                        .get(CoreKinds.NODE, voter.node())
-                                        .flatMap(Resource::status)
-                                        .stream())
-                        .anyMatch(NodeStatus::stopsMachine);
-    }
-
     private void restart(Step step) throws InterruptedException {
-        QuorumMembership quorum = job.quorum();
-        await(
-                step,
-                "be able to restart without losing quorum",
-                QUORUM_TIMEOUT,
-                () -> Optional.of(quorum.view())
-                        .filter(view -> !view.changing() && UpgradePlanner.mayRestart(view, step.node()))
-                        .filter(view -> !isAnotherVoterLeaving(view, step.node())));
-        CommandPreconditions.unlocked(context.resources());
-        if (step.node().equals(quorum.view().self())) {
-            handOver(step);
-        }
+        rolling.awaitTurn(step.node(), step.name());
         Set<String> failedBefore = failedWorkloads(step);
         context.log("restarting '%s' with Covey %s".formatted(step.name(), target.version()));
-        await(
-                step,
+        rolling.await(
+                step.name(),
                 "come back healthy",
                 restartTimeout,
                 () -> send(step, UpgradeOrder.Action.SWITCH)
                         .filter(report ->
                                 !report.getSwitching() && report.getVersion().equals(target.version())));
-        await(
-                step,
-                "catch up with the database",
-                QUORUM_TIMEOUT,
-                () -> Optional.of(quorum.view())
-                        .filter(view -> view.member(step.node()).isEmpty() || quorum.caughtUp(step.node())));
-        await(
-                step,
+        rolling.awaitDatabase(step.node(), step.name());
+        rolling.await(
+                step.name(),
                 "serve its workloads again",
                 Duration.ofSeconds(target.timeoutSeconds()),
                 () -> Optional.of(failedWorkloads(step)).filter(failedBefore::containsAll));
@@ -177,61 +141,21 @@ final class RollingUpgrade {
                 .collect(Collectors.toSet());
     }
 
-    /** Ends this leader term; the successor resumes the job. Returns if no standby can lead. */
-    private void handOver(Step step) throws InterruptedException {
-        QuorumView view = job.quorum().view();
-        UpgradeState state = new UpgradeState(context.resources());
-        var successor = state.nodes().stream()
-                .filter(node -> node.spec().master() && !node.id().equals(view.self()))
-                .filter(node -> view.member(node.id())
-                        .filter(QuorumMember::votes)
-                        .filter(view::isReachable)
-                        .isPresent())
-                .max(Comparator.comparing(node -> state.version(node).equals(target.version())));
-        if (successor.isPresent()) {
-            context.log("handing over to '%s'".formatted(successor.get().name()));
-            // Repeats a failed transfer. After a successful one, the wait's leadership check
-            // throws.
-            await(step, "hand over", QUORUM_TIMEOUT, () -> {
-                job.quorum()
-                        .transferLeadership(successor.get().id())
-                        .handle((_, _) -> true)
-                        .toCompletableFuture()
-                        .join();
-                return Optional.empty();
-            });
-        }
-    }
-
     private Optional<UpgradeReport> send(Step step, UpgradeOrder.Action action) {
         Optional<UpgradeReport> report = job.nodes()
                 .send(step.node(), step.order().toBuilder().setAction(action).build());
         String failure = report.map(UpgradeReport::getFailure).orElse("");
         if (!failure.isEmpty()) {
-            throw stopped("Node '%s' failed. %s".formatted(step.name(), ObservedNode.cut(failure)));
+            throw rolling.stop("Node '%s' failed. %s".formatted(step.name(), ObservedNode.cut(failure)));
         }
         return report;
     }
 
-    private <T> T await(Step step, String what, Duration timeout, Supplier<Optional<T>> probe)
-            throws InterruptedException {
-        long since = job.clock().nanos();
-        while (job.clock().since(since).compareTo(timeout) < 0) {
-            context.step();
-            Optional<T> result = probe.get();
-            if (result.isPresent()) {
-                return result.get();
-            }
-            TaskRunner.pause(POLL);
-        }
-        throw stopped("Node '%s' did not %s within %d s.".formatted(step.name(), what, timeout.toSeconds()));
-    }
-
-    private static ProblemException stopped(String why) {
-        return new ProblemException(new Problem.Failed(
+    private static Problem stopped(String why) {
+        return new Problem.Failed(
                 "upgrade_stopped",
                 why
                         + " The upgrade has stopped. If 'covey upgrade status' shows"
-                        + " upgraded nodes, 'covey upgrade --back' returns them."));
+                        + " upgraded nodes, 'covey upgrade --back' returns them.");
     }
 }

@@ -12,8 +12,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.runtime.quorum.FaultTolerance;
-import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.wire.v1.UpgradeReport;
 import java.util.ArrayList;
@@ -135,20 +133,9 @@ record UpgradePlanner(
             return Optional.of("needs a package for %s, but the release has none."
                     .formatted(ObservedNode.cut(report.getArchitecture())));
         }
-        return mayRestart(quorum, node.id())
+        return RollingRestart.mayRestart(quorum, node.id())
                 ? Optional.empty()
                 : Optional.of("cannot restart without losing quorum. Bring the other masters back" + " first.");
-    }
-
-    /** Returns false if quorum depends on the node only because another voter is unreachable. */
-    static boolean mayRestart(QuorumView quorum, String node) {
-        FaultTolerance tolerance = quorum.tolerance(_ -> "");
-        return quorum.member(node)
-                        .filter(QuorumMember::votes)
-                        .filter(quorum::isReachable)
-                        .isEmpty()
-                || tolerance.mayLose() > 0
-                || tolerance.reached() == tolerance.votes().size();
     }
 
     private List<String> notes(List<String> changing) {
