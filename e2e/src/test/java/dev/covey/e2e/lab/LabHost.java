@@ -256,6 +256,11 @@ public final class LabHost {
         }
     }
 
+    /** Returns whether a host with systemd has stopped all units for a reboot. The test must then cycle its power. */
+    public boolean awaitsReboot() {
+        return exitOf(Duration.ofSeconds(30), "systemctl is-active -q reboot.target && sync -f /") == 0;
+    }
+
     /** Power off and on again. */
     public void reboot() {
         powerOff();

@@ -40,6 +40,7 @@ done
 printf '[Unit]\nDefaultDependencies=no\n' >/etc/systemd/system/shutdown.target
 printf '[Unit]\nDefaultDependencies=no\nRequires=shutdown.target\nAfter=shutdown.target\n' \
     >/etc/systemd/system/poweroff.target
+cp /etc/systemd/system/{poweroff,reboot}.target
 printf '[Manager]\nDefaultEnvironment="%s" "%s" "%s"\n' "JAVA_HOME=$JAVA_HOME" \
     "COVEY_JAVA_OPTS=$COVEY_JAVA_OPTS" "COVEY_XRAY=$COVEY_XRAY" >/etc/systemd/system.conf
 mkdir -p /etc/systemd/system/service.d

@@ -53,7 +53,9 @@ import dev.covey.master.cluster.status.OverviewEndpoints;
 import dev.covey.master.cluster.status.StatusEndpoint;
 import dev.covey.master.cluster.status.SystemEndpoints;
 import dev.covey.master.cluster.time.TimeEndpoints;
+import dev.covey.master.cluster.upgrade.NodeRebootClient;
 import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
+import dev.covey.master.cluster.upgrade.RebootEndpoint;
 import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.api.CommandExecutor;
@@ -156,6 +158,7 @@ final class CoreEndpoints {
         api.add(new LeaveEndpoint(executor, transfer, workloads).endpoints());
         api.add(new PrepareNodeEndpoint(executor, ids).endpoint());
         api.add(new ClusterShutdownEndpoint(executor, ids).endpoint());
+        api.add(new RebootEndpoint(executor, new NodeRebootClient(api.broker()), ids, workloads).endpoint());
         var masters = new MasterEndpoints(executor, machine.time());
         api.add(masters.endpoints());
         var prober = new MemberProber(machine.tasks(), machine.clock(), outside.routes());

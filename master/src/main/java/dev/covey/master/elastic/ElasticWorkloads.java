@@ -1,5 +1,6 @@
 package dev.covey.master.elastic;
 
+import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.cluster.workloads.NamedResources;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.cluster.workloads.WorkloadKind;
@@ -66,6 +67,16 @@ record ElasticWorkloads() implements ProductWorkloads {
     @Override
     public List<String> placementRows() {
         return List.of(Key.specPrefix(ElasticKinds.LOAD_BALANCER));
+    }
+
+    @Override
+    public Stream<String> impaired(Resources resources) {
+        return resources.stream(ElasticKinds.ELASTIC_CLUSTER)
+                .filter(cluster -> {
+                    ElasticState state = ElasticState.of(resources.view(), cluster.id());
+                    return state.healthy() < state.size();
+                })
+                .map(cluster -> "service '%s'".formatted(cluster.name()));
     }
 
     @Override

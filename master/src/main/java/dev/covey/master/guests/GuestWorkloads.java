@@ -6,9 +6,11 @@ import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.guests.backups.RepositoryWorkload;
 import dev.covey.master.guests.instances.InstanceWorkload;
 import dev.covey.master.guests.instances.status.OwnDiskSearch;
+import dev.covey.master.guests.migration.MigrationEndpoints;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.volumes.VolumeWorkload;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
@@ -17,6 +19,7 @@ import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.VolumeSpec;
@@ -112,6 +115,50 @@ record GuestWorkloads() implements ProductWorkloads {
     @Override
     public List<String> placementRows() {
         return List.of(Key.statusPrefix(GuestKinds.INSTANCE), Key.specPrefix(GuestKinds.VOLUME));
+    }
+
+    @Override
+    public Stream<String> impaired(Resources resources) {
+        Stream<String> instances = resources.stream(GuestKinds.WORKER_INSTANCE)
+                .filter(instance ->
+                        instance.spec().keepsData() && instance.spec().running())
+                .filter(instance -> instance.status()
+                        .filter(status -> status.state() == InstanceStatus.State.RUNNING
+                                || status.hasCompleted(
+                                        instance.spec(), instance.meta().generation()))
+                        .isEmpty())
+                .map(instance -> "instance '%s'".formatted(instance.name()));
+        Stream<String> volumes = resources.stream(GuestKinds.VOLUME)
+                .filter(volume -> volume.status()
+                        .filter(status -> status.state() == VolumeStatus.State.READY
+                                && status.replica()
+                                        .filter(replica -> replica.dataFrom().isEmpty())
+                                        .isEmpty())
+                        .isEmpty())
+                .map(volume -> "volume '%s'".formatted(volume.name()));
+        return Stream.concat(instances, volumes);
+    }
+
+    @Override
+    public Stream<Resource<?, ?>> displacedByReboot(Resources resources, String node) {
+        return resources.stream(GuestKinds.WORKER_INSTANCE)
+                .filter(instance -> instance.spec().kind() == InstanceClass.SINGLETON)
+                .filter(instance -> instance.status()
+                        .filter(status -> status.node().equals(node))
+                        .isPresent())
+                .map(instance -> instance);
+    }
+
+    @Override
+    public Optional<Command> moveBack(Resources resources, String resource, String node, String operation) {
+        return resources
+                .get(GuestKinds.WORKER_INSTANCE, resource)
+                .filter(instance -> instance.status()
+                        .filter(status -> !status.node().equals(node))
+                        .isPresent())
+                .filter(instance ->
+                        InstanceMigration.active(resources.view(), resource).isEmpty())
+                .map(instance -> MigrationEndpoints.checkedMigration(resources, instance, node, operation));
     }
 
     @Override

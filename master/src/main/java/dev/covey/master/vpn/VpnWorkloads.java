@@ -52,6 +52,16 @@ record VpnWorkloads(ClusterMetrics metrics) implements ProductWorkloads {
     }
 
     @Override
+    public Stream<String> impaired(Resources resources) {
+        return resources.stream(VpnKinds.INBOUND)
+                .filter(inbound -> inbound.spec().settings().enabled())
+                .filter(inbound -> inbound.status()
+                        .filter(status -> status.state() == InboundStatus.State.ACTIVE)
+                        .isEmpty())
+                .map(inbound -> "inbound '%s'".formatted(inbound.name()));
+    }
+
+    @Override
     public List<NamedResources> exposedBy(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         return List.of(
                 NamedResources.when(

@@ -237,6 +237,7 @@ public final class AgentComponent implements AutoCloseable {
     }
 
     private NodeRequestListener requestListener() {
+        var packages = new PackageTask(machine.programs(), this::lookForPrograms);
         Map<NodeRequest.TaskCase, NodeTask> own = Map.of(
                 NodeRequest.TaskCase.INSPECT_FIREWALL,
                 (request, reply) -> {
@@ -244,7 +245,9 @@ public final class AgentComponent implements AutoCloseable {
                     return 0;
                 },
                 NodeRequest.TaskCase.INSTALL_PACKAGES,
-                new PackageTask(machine.programs(), this::lookForPrograms),
+                packages,
+                NodeRequest.TaskCase.REBOOT,
+                new RebootTask(machine.programs(), packages),
                 NodeRequest.TaskCase.SHUT_DOWN,
                 new ShutdownTask(
                         machine.programs(), context.tasks(), () -> stopWorkloads(PlannedDeparture::ofCluster)));

@@ -57,6 +57,7 @@ import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.HostNetworks;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.host.MachineBoot;
 import dev.covey.agent.platform.host.OomKillLog;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.report.StatusReporter;
@@ -140,7 +141,7 @@ public final class GuestComponent implements AgentProduct {
         tunnels = GuestEngines.tunnels(context.directory(), context.node(), host, context.ids());
         engines = GuestEngines.of(
                 context.directory(), context.node(), host, context.clock(), context.ids(), context.tasks());
-        var runs = new RunRecords(memory("instance-runs"), RunRecords.currentBoot());
+        var runs = new RunRecords(memory("instance-runs"), MachineBoot.id());
         exits = new ExitInspector(new OomKillLog(context.clock()), runs, time::millis);
         marks = new InstanceMarks(memory("instance-marks"));
         sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());

@@ -39,6 +39,16 @@ record PackageTask(HostPrograms programs, Runnable whenInstalled) implements Nod
         return 0;
     }
 
+    /** Installs the distribution's updates, after any installation that is under way. */
+    synchronized void update(NodeReplyStream reply) throws IOException {
+        reply.begun();
+        try {
+            new PackageInstaller(programs, line -> send(reply, line)).update();
+        } finally {
+            whenInstalled.run();
+        }
+    }
+
     /** A cancelled operation must not interrupt the package manager. */
     private static void send(NodeReplyStream reply, String line) {
         LOG.info("{}", line);

@@ -30,10 +30,7 @@ record ShutdownTask(HostPrograms programs, TaskRunner tasks, Supplier<List<Strin
 
     @Override
     public int run(NodeRequest request, NodeReplyStream reply) throws IOException {
-        // A node that was started by hand, as on a laptop or in the demo, does not own its machine.
-        if (ServiceUnit.name().isEmpty()) {
-            throw new IOException("Covey does not run as a systemd service there.");
-        }
+        requireOwnMachine();
         switch (request.getShutDown().getStep()) {
             case CHECK -> {}
             case STOP_WORKLOADS -> {
@@ -50,10 +47,21 @@ record ShutdownTask(HostPrograms programs, TaskRunner tasks, Supplier<List<Strin
         return 0;
     }
 
+    /** A node that was started by hand, as on a laptop or in the demo, does not own its machine. */
+    static void requireOwnMachine() throws IOException {
+        if (ServiceUnit.name().isEmpty()) {
+            throw new IOException("Covey does not run as a systemd service there.");
+        }
+    }
+
+    /** This is what 'systemctl poweroff' and 'systemctl reboot' do (systemctl(1)), but it needs no logind. */
+    static void start(HostPrograms programs, String target) throws IOException {
+        programs.output("systemctl", "start", target, "--job-mode=replace-irreversibly", "--no-block");
+    }
+
     private void powerOff() {
         try {
-            // This is what 'systemctl poweroff' does (systemctl(1)), but it needs no logind.
-            programs.output("systemctl", "start", "poweroff.target", "--job-mode=replace-irreversibly", "--no-block");
+            start(programs, "poweroff.target");
         } catch (IOException e) {
             LOG.error("cannot power off: {}", e.getMessage());
         }

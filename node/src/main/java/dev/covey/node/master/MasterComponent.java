@@ -23,7 +23,9 @@ import dev.covey.master.cluster.membership.masters.SwapJob;
 import dev.covey.master.cluster.membership.ssh.RemoteBootstrapJob;
 import dev.covey.master.cluster.packages.PrepareNodeJob;
 import dev.covey.master.cluster.shutdown.ClusterShutdownJob;
+import dev.covey.master.cluster.upgrade.NodeRebootClient;
 import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
+import dev.covey.master.cluster.upgrade.RebootJob;
 import dev.covey.master.cluster.upgrade.UpgradeJob;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.api.StoreReader;
@@ -267,6 +269,7 @@ public final class MasterComponent implements MemberComponent {
                         store.quorum(),
                         context.clock(),
                         workloads),
+                new RebootJob(new NodeRebootClient(broker), steps, store.quorum(), context.clock(), workloads),
                 new KeyRotation(rotations()),
                 new DatabaseKeyRotation(rotations(), new DatabaseKeys(context.store(), store), context.ids()::secret),
                 new AuthorityRotation(

@@ -2,9 +2,6 @@ package dev.covey.agent.guests.instances;
 
 import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.model.ProblemException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -19,9 +16,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunRecords {
     private static final Logger LOG = LoggerFactory.getLogger(RunRecords.class);
-
-    /** The index of {@code starttime} among the fields that follow the name in proc_pid_stat(5). */
-    private static final int START_TIME = 19;
 
     private final MasterAddressBook.TextStorage storage;
     private final String boot;
@@ -51,21 +45,6 @@ public final class RunRecords {
                 .map(line -> line.split(" ", 2))
                 .filter(words -> words.length == 2)
                 .forEach(words -> boots.put(words[0], words[1]));
-    }
-
-    /** Identifies the current boot. A system container shares its host's kernel, so the start of init is part of it. */
-    public static String currentBoot() {
-        String init = read("/proc/1/stat");
-        String[] fields = init.substring(init.lastIndexOf(')') + 1).strip().split(" ", -1);
-        return read("/proc/sys/kernel/random/boot_id") + "/" + (fields.length > START_TIME ? fields[START_TIME] : "");
-    }
-
-    private static String read(String file) {
-        try {
-            return Files.readString(Path.of(file)).strip();
-        } catch (IOException e) {
-            return ""; // /proc may hide the processes of other users
-        }
     }
 
     synchronized LastRun lastRun(String instance) {

@@ -1,5 +1,6 @@
 package dev.covey.agent.platform.health;
 
+import dev.covey.agent.platform.host.MachineBoot;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.runtime.task.StepLoop;
@@ -15,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches this machine and puts its alerts into the agent's report. It uses two threads, so that a blocked disk does
- * not look like a pause. Safe from any thread.
+ * Watches this machine and puts its alerts into the agent's report. It uses several threads, so that a blocked disk
+ * does not look like a pause. Safe from any thread.
  */
 public final class HostMonitor implements AutoCloseable {
 
@@ -24,6 +25,8 @@ public final class HostMonitor implements AutoCloseable {
 
     /** The shortest pause that counts. A sync is slow from a quarter of it. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private static final Duration REBOOT_CHECK_INTERVAL = Duration.ofMinutes(1);
 
     private final PauseDetector pauses = new PauseDetector(PAUSE, CpuTimes::read);
     private final StarvationDetector starvation;
@@ -38,8 +41,10 @@ public final class HostMonitor implements AutoCloseable {
         this.starvation = new StarvationDetector(CpuTimes::read, () -> ResourceWaits.read(Path.of("/")), clock.nanos());
         this.disk = new DiskMonitor(
                 () -> DiskSpace.of(directory), () -> sync(directory.resolve("sync-probe")), clock, PAUSE.dividedBy(4));
-        this.loops =
-                List.of(new StepLoop("pause-detector", this::step, clock), new StepLoop("disk-monitor", disk, clock));
+        this.loops = List.of(
+                new StepLoop("pause-detector", this::step, clock),
+                new StepLoop("disk-monitor", disk, clock),
+                new StepLoop("reboot-check", _ -> checkReboot(), clock));
         publish();
         loops.forEach(StepLoop::start);
     }
@@ -54,6 +59,11 @@ public final class HostMonitor implements AutoCloseable {
         starvation.step(now);
         publish();
         return sleep;
+    }
+
+    private Duration checkReboot() {
+        report.rebootReason(MachineBoot.rebootReason());
+        return REBOOT_CHECK_INTERVAL;
     }
 
     private void publish() {

@@ -67,7 +67,12 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
                 missing.stream().map(each -> apt ? each.apt() : each.dnf()).toList();
         log.accept("Installing the packages %s.".formatted(String.join(" ", groups)));
         if (apt) {
-            updateLists();
+            try {
+                updateLists("");
+            } catch (IOException e) {
+                // One broken source makes the update fail, while the packages may come from another.
+                log.accept("'apt-get update' failed, so the old lists are used: " + e.getMessage());
+            }
         }
         try {
             installAll(apt ? APT_INSTALL : "dnf -q -y install ", groups);
@@ -84,6 +89,28 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
                     .formatted(SystemPackages.names(left)));
         }
         log.accept("The packages are installed.");
+    }
+
+    /**
+     * Installs all updates of the installed packages, with the new packages that those need, such as a kernel. It
+     * removes nothing, and keeps changed configuration files.
+     *
+     * @throws IOException with a message for users
+     */
+    public void update() throws IOException {
+        if (programs.find("apt-get").isPresent()) {
+            if (Files.exists(DPKG_JOURNAL)) {
+                finishEarlierInstallation();
+            }
+            // With old lists, the machine would seem to be up to date.
+            updateLists(" -o APT::Update::Error-Mode=any");
+            run(INSTALL_TIMEOUT, APT + " upgrade --with-new-pkgs");
+        } else if (programs.find("dnf").isPresent()) {
+            run(INSTALL_TIMEOUT, "dnf -q -y --refresh upgrade");
+        } else {
+            throw new IOException("Covey installs updates only with apt or dnf.");
+        }
+        log.accept("The updates are installed.");
     }
 
     /** After an interruption, such as a power cut, apt refuses all work. unattended-upgrades repairs that, too. */
@@ -129,19 +156,15 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
         }
     }
 
-    /**
-     * One broken source makes the update fail, while the packages may come from another. apt does not wait for the lock
-     * of its lists, which a new server's own update holds.
-     */
-    private void updateLists() {
+    /** apt does not wait for the lock of its lists, which a new server's own update holds. */
+    private static void updateLists(String options) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                run(UPDATE_TIMEOUT, APT + " update");
+                run(UPDATE_TIMEOUT, APT + options + " update");
                 return;
             } catch (IOException e) {
                 if (attempt == LOCK_ATTEMPTS || !String.valueOf(e.getMessage()).contains("Could not get lock")) {
-                    log.accept("'apt-get update' failed, so the old lists are used: " + e.getMessage());
-                    return;
+                    throw e;
                 }
             }
             TaskRunner.pause(LOCK_PAUSE);

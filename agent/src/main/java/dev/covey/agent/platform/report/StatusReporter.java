@@ -29,6 +29,7 @@ public final class StatusReporter {
     private @Nullable List<VolumeCopy> copies;
     private AbsenceKind absence = AbsenceKind.NO_ABSENCE;
     private Optional<String> whyNotLeave = Optional.empty();
+    private String rebootReason = "";
     private long seq;
     private long acknowledged;
     private Runnable listener = () -> {};
@@ -69,6 +70,18 @@ public final class StatusReporter {
                 return;
             }
             usage = now;
+            seq++;
+        }
+        listener.run();
+    }
+
+    /** Sets why the machine needs a reboot, if it does. */
+    public void rebootReason(Optional<String> now) {
+        synchronized (this) {
+            if (now.orElse("").equals(rebootReason)) {
+                return;
+            }
+            rebootReason = now.orElse("");
             seq++;
         }
         listener.run();
@@ -160,7 +173,8 @@ public final class StatusReporter {
 
     /** Returns the current report. */
     public synchronized StatusReport current() {
-        StatusReport.Builder report = StatusReport.newBuilder().setSeq(seq).setAbsence(absence);
+        StatusReport.Builder report =
+                StatusReport.newBuilder().setSeq(seq).setAbsence(absence).setRebootReason(rebootReason);
         items.values().forEach(statuses -> report.addAllItems(statuses.values()));
         warnings.values().forEach(report::addAllWarnings);
         alerts.values().stream()

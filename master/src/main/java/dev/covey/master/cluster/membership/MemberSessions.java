@@ -103,7 +103,8 @@ public final class MemberSessions implements DispatchFeature {
                                 report.getWarningsList(),
                                 capacity,
                                 session.alerts(),
-                                absence(report))
+                                absence(report),
+                                Optional.of(report.getRebootReason()).filter(why -> !why.isEmpty()))
                         .put(session.node()));
     }
 

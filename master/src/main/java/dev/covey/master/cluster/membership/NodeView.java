@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param standInSeconds How long another master must be lost before this worker takes its place; null: never.
  * @param slow Why a ready node is slow; absent if it is not.
  * @param degraded What it needs on its machine and cannot repair, with the remedy; absent if nothing.
+ * @param needsReboot Why its machine needs a reboot, such as a new kernel; absent if it does not.
  * @param trafficQuotaUsage How much of its traffic quota is used; absent without a quota.
  * @param machines What it offers to virtual machines; absent if it cannot run any.
  */
@@ -44,6 +45,7 @@ public record NodeView(
         NodeStatus status,
         @OmittedIfEmpty Optional<String> slow,
         @OmittedIfEmpty Optional<String> degraded,
+        @OmittedIfEmpty Optional<String> needsReboot,
         boolean active,
         boolean voter,
         Optional<NodeMetrics> live,
@@ -89,6 +91,7 @@ public record NodeView(
                 status,
                 status.slowness(),
                 observed.degradation().filter(_ -> status.state() == NodeStatus.State.READY),
+                observed.rebootReason(),
                 context.quorum().leader().filter(resource.id()::equals).isPresent(),
                 context.quorum()
                         .view()

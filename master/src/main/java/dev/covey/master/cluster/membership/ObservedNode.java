@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param capacity the resources that the node can give to instances; empty until it has reported them
  * @param alerts what it has measured on its machine, at most one for each cause
  * @param absence the planned absence that the agent has announced; the first report after the agent restarts removes it
+ * @param rebootReason why its machine needs a reboot; absent if it does not
  */
 @Copyable
 @StoredAt(ObservedNode.PREFIX)
@@ -32,7 +33,8 @@ public record ObservedNode(
         List<String> warnings,
         Optional<Capacity> capacity,
         List<HostAlert> alerts,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PlannedAbsence> absence)
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PlannedAbsence> absence,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> rebootReason)
         implements ObservedNodeBuilder.With {
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/node/";
@@ -131,11 +133,12 @@ public record ObservedNode(
         version = cut(version);
         warnings = warnings.stream().limit(MAX_WARNINGS).map(ObservedNode::cut).toList();
         alerts = List.copyOf(alerts);
+        rebootReason = rebootReason.map(ObservedNode::cut);
     }
 
     /** A report that announces no absence. */
     public ObservedNode(String version, List<String> warnings, Optional<Capacity> capacity, List<HostAlert> alerts) {
-        this(version, warnings, capacity, alerts, Optional.empty());
+        this(version, warnings, capacity, alerts, Optional.empty(), Optional.empty());
     }
 
     /** A report without alerts. */

@@ -56,8 +56,12 @@ record UpgradeState(Resources resources) {
 
     /** Returns the ids of the upgrades that have not ended. */
     Stream<String> running() {
+        return running(UpgradeJob.TYPE);
+    }
+
+    private Stream<String> running(String type) {
         return resources.list(CoreKinds.OPERATION).stream()
-                .filter(operation -> operation.spec().type().equals(UpgradeJob.TYPE))
+                .filter(operation -> operation.spec().type().equals(type))
                 .filter(operation -> !hasEnded(operation))
                 .map(Resource::id);
     }
@@ -70,14 +74,16 @@ record UpgradeState(Resources resources) {
                 .isPresent();
     }
 
-    /** Throws while masters are being swapped, or an upgrade other than {@code own} runs. */
+    /** Throws while masters are being swapped, or an upgrade or a rolling reboot other than {@code own} runs. */
     void requireIdle(String own) {
         CommandPreconditions.unlocked(resources);
-        Optional<String> other = running().filter(id -> !id.equals(own)).findFirst();
+        Optional<String> other = Stream.concat(running(), running(RebootJob.TYPE))
+                .filter(id -> !id.equals(own))
+                .findFirst();
         if (other.isPresent()) {
             throw new ProblemException(new Problem.Locked(
                     other.get(),
-                    "Another upgrade is running. Wait for it, or run 'covey operation cancel %s'."
+                    "An upgrade or a reboot is running. Wait for it, or run 'covey operation cancel %s'."
                             .formatted(other.get())));
         }
     }

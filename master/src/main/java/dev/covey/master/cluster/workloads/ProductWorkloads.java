@@ -39,6 +39,31 @@ public interface ProductWorkloads {
         return Stream.empty();
     }
 
+    /**
+     * Names what should serve and does not, or has less redundancy than it should, such as "instance 'db'". A rolling
+     * reboot goes on to the next node only when it has added nothing to this.
+     */
+    default Stream<String> impaired(Resources resources) {
+        return Stream.empty();
+    }
+
+    /**
+     * Returns the resources on a node that its reboot may move to other nodes, and that do not return by themselves.
+     */
+    default Stream<Resource<?, ?>> displacedByReboot(Resources resources, String node) {
+        return Stream.empty();
+    }
+
+    /**
+     * Returns the command that starts an operation with this id, which moves one of {@link #displacedByReboot} back to
+     * the node. Empty if the resource is there, is gone, or belongs to another product.
+     *
+     * @throws ProblemException if it cannot return
+     */
+    default Optional<Command> moveBack(Resources resources, String resource, String node, String operation) {
+        return Optional.empty();
+    }
+
     /** Returns what an administrator must replace after an attacker has controlled a node. */
     default List<NamedResources> exposedBy(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         return List.of();

@@ -15,8 +15,11 @@ import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
+import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -43,6 +46,20 @@ public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
                         call,
                         new StartMigration(
                                 ids.id(), call.variable("instance"), call.body(MigrateInstanceRequest.class)))));
+    }
+
+    /**
+     * Returns the command that starts a migration to the node with this id.
+     *
+     * @throws ProblemException if the instance cannot go there now
+     */
+    public static Command checkedMigration(
+            Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance, String node, String operation) {
+        String target = new MigrationChecks(resources, instance).target(node);
+        return new StartMigration(
+                operation,
+                instance.id(),
+                new MigrateInstanceRequest(Optional.of(target), Optional.empty(), Optional.empty()));
     }
 
     /**

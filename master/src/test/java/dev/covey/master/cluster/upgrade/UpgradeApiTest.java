@@ -99,7 +99,7 @@ final class UpgradeApiTest {
     void oneUpgradeRunsAtATimeAndItsSourceIsRemembered() {
         assertThat(post("", "{'source':'0.3.0'}").status()).isEqualTo(202);
         assertThat(steps("{}")).hasSize(3);
-        assertRefused("{}", "Another upgrade is running");
+        assertRefused("{}", "An upgrade or a reboot is running");
     }
 
     @Test

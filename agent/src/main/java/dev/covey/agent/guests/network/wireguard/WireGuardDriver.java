@@ -9,13 +9,13 @@ import dev.covey.agent.platform.hoststate.NetworkDevice;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.agent.platform.packages.SystemPackages;
+import dev.covey.model.ProblemException;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.SegmentItem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
@@ -23,9 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Manages the WireGuard device, routes and firewall rules for one node's private networks. */
 public final class WireGuardDriver implements TunnelDriver {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WireGuardDriver.class);
 
     private final String node;
     private final String device;
@@ -46,7 +50,7 @@ public final class WireGuardDriver implements TunnelDriver {
      * Loads or generates the key.
      *
      * @param node the node's id
-     * @param keyFile holds the private key; created if missing
+     * @param keyFile holds the private key; created if it is missing or damaged
      * @param port the UDP port; 0 for any
      */
     public WireGuardDriver(String node, Path keyFile, int port, HostState host, RandomSource random)
@@ -55,7 +59,7 @@ public final class WireGuardDriver implements TunnelDriver {
         this.device = BridgeNames.tunnel(node);
         this.port = port;
         this.programs = host.programs();
-        RealityKeys keys = Files.exists(keyFile) ? loadKeys(keyFile) : generateKeys(keyFile, random);
+        RealityKeys keys = loadKeys(keyFile).orElseGet(() -> generateKeys(keyFile, random));
         this.privateKey = standard(keys.privateKey());
         this.publicKey = standard(keys.publicKey());
         this.handshakes = new HandshakeOrder(publicKey);
@@ -74,8 +78,15 @@ public final class WireGuardDriver implements TunnelDriver {
         }
     }
 
-    private static RealityKeys loadKeys(Path file) throws IOException {
-        return RealityKeys.of(Files.readString(file).strip());
+    /** A damaged key can be replaced, because peers learn the public key from the masters. */
+    private static Optional<RealityKeys> loadKeys(Path file) {
+        Optional<String> text = SecretFile.readText(file, 1 << 16);
+        try {
+            return text.map(String::strip).map(RealityKeys::of);
+        } catch (ProblemException e) {
+            LOG.warn("{} is damaged, so this node gets a new key for its tunnels", file);
+            return Optional.empty();
+        }
     }
 
     private static RealityKeys generateKeys(Path file, RandomSource random) {
