@@ -6,6 +6,7 @@ import dev.covey.cli.FakeMaster.Answer;
 import dev.covey.model.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -280,10 +281,9 @@ final class AnswersTest {
                 .formatted(attempt, state, state.equals("Failed") ? log.getLast() : "", state, Json.text(log));
     }
 
-    private void answerRetry(String started, String... events) {
-        String stream =
-                Stream.of(events).map(e -> "event: put\ndata: " + e + "\n\n").collect(Collectors.joining());
-        master.answer(asked -> Answer.json(asked.target().contains("watch") ? stream : started));
+    private void answerRetry(String started, String... states) {
+        Iterator<String> later = List.of(states).iterator();
+        master.answer(asked -> Answer.json(asked.method().equals("GET") ? later.next() : started));
     }
 
     @Test

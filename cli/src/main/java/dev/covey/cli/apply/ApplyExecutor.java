@@ -7,9 +7,7 @@ import dev.covey.cli.client.InstanceRemoval;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -25,7 +23,6 @@ record ApplyExecutor(
 
     private static final int ACCEPTED = 202;
     private static final String PULL = "pull";
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration PLACEMENT_TIMEOUT = Duration.ofSeconds(30);
 
     /**
@@ -90,7 +87,7 @@ record ApplyExecutor(
         Optional<Api.Operation> operation = operation(client.delete(inventory.path(kind, view)));
         if (kind.isElastic()) {
             // Its draining instances still use the image and the network, which may be deleted next.
-            new InstanceRemoval(client, waiter.timeout())
+            new InstanceRemoval(client, waiter.waiter())
                     .awaitCluster(Api.Cluster.of(view).id());
         }
         return operation;
@@ -174,10 +171,9 @@ record ApplyExecutor(
 
     /** A backup schedule takes an instance only once it has a worker. After the timeout, the API refuses. */
     private void awaitPlacement(JsonNode names) {
-        Instant end = waiter.now().plus(PLACEMENT_TIMEOUT);
-        while (isAnyUnplaced(names) && waiter.now().isBefore(end)) {
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
+        var _ = waiter.waiter()
+                .within(PLACEMENT_TIMEOUT)
+                .poll(() -> Optional.of(names).filter(all -> !isAnyUnplaced(all)));
     }
 
     private boolean isAnyUnplaced(JsonNode names) {

@@ -4,6 +4,7 @@ import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.CommandWaiter;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OperationLog;
@@ -12,35 +13,30 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Polls the API for {@code covey apply}, also through a change of master, and prints progress. For one thread. */
+/** Waits for the resources and operations of {@code covey apply}, and prints their progress. For one thread. */
 public final class ApplyWaiter {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-    private static final Duration MAX_OUTAGE = Duration.ofMinutes(2);
-
     private final ApiClient client;
     private final Consumer<String> progress;
-    private final InstantSource clock;
-    private final Duration timeout;
+    private final CommandWaiter waiter;
     private final Map<String, OperationLog> logs = new HashMap<>();
 
     /** The timeout applies to each wait. */
     public ApplyWaiter(ApiClient client, Consumer<String> progress, InstantSource clock, Duration timeout) {
         this.client = client;
         this.progress = progress;
-        this.clock = clock;
-        this.timeout = timeout;
+        this.waiter = new CommandWaiter(clock, timeout, progress);
     }
 
     Instant now() {
-        return clock.instant();
+        return waiter.clock().instant();
     }
 
-    Duration timeout() {
-        return timeout;
+    CommandWaiter waiter() {
+        return waiter;
     }
 
     void note(String title, String line) {
@@ -81,22 +77,6 @@ public final class ApplyWaiter {
      * @param late the error message on timeout
      */
     ApiReply until(String path, Predicate<ApiReply> done, String late) {
-        Instant answered = now();
-        Instant end = answered.plus(timeout);
-        do {
-            try {
-                ApiReply reply = client.get(path);
-                if (done.test(reply)) {
-                    return reply;
-                }
-                answered = now();
-            } catch (CliException e) {
-                if (e.exit() != ExitCode.UNAVAILABLE || now().isAfter(answered.plus(MAX_OUTAGE))) {
-                    throw e;
-                }
-            }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        } while (now().isBefore(end));
-        throw new CliException(ExitCode.UNKNOWN, late);
+        return waiter.until(() -> Optional.of(client.get(path)).filter(done), late);
     }
 }

@@ -325,6 +325,7 @@ public final class ApiClient {
     }
 
     private Request request(String method, String path, @Nullable Object body, String accept) {
+        target = target.refreshed();
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Host", target.host() + ":" + target.port());
         headers.put("Accept", accept);

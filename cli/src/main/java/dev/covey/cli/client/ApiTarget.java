@@ -20,9 +20,10 @@ import tools.jackson.databind.JsonNode;
  * @param token bearer token; empty for none
  * @param caFile PEM file of the cluster's authorities; absent to trust what the machine trusts
  * @param socket Unix socket of a master on this machine, which is tried before {@code server}
+ * @param tokenFile in which a master on this machine has published the token
  */
-public record ApiTarget(String server, String token, Optional<Path> caFile, Optional<Path> socket) {
-
+public record ApiTarget(
+        String server, String token, Optional<Path> caFile, Optional<Path> socket, Optional<Path> tokenFile) {
     private static final Path ROOTS_DIRECTORY = Path.of("/var/lib/covey");
     private static final Pattern SERVER =
             Pattern.compile("https://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?/?");
@@ -37,9 +38,19 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
         }
     }
 
+    /** A master with a token that stays the same. */
+    public ApiTarget(String server, String token, Optional<Path> caFile, Optional<Path> socket) {
+        this(server, token, caFile, socket, Optional.empty());
+    }
+
     /** A master that is reached over TLS only. */
     public ApiTarget(String server, String token, Optional<Path> caFile) {
         this(server, token, caFile, Optional.empty());
+    }
+
+    /** Returns it with its present token. A master on this machine publishes a new one each time it starts. */
+    ApiTarget refreshed() {
+        return tokenFile.flatMap(ApiTarget::published).orElse(this);
     }
 
     /** Returns the same credentials for another node of the cluster. */
@@ -101,11 +112,14 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
 
     /** The master that runs from a data directory, if this user may read its token. */
     public static Optional<ApiTarget> local(Path dataDirectory) {
-        Path file = dataDirectory.resolve("run").resolve("local.json");
+        return published(dataDirectory.resolve("run").resolve("local.json"));
+    }
+
+    private static Optional<ApiTarget> published(Path file) {
         try {
             ApiTarget saved = read(Json.readTree(Files.readAllBytes(file)));
             Optional<Path> socket = Optional.of(file.resolveSibling("api.sock"));
-            return Optional.of(new ApiTarget(saved.server, saved.token, saved.caFile, socket));
+            return Optional.of(new ApiTarget(saved.server, saved.token, saved.caFile, socket, Optional.of(file)));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -79,14 +79,14 @@ public final class GlobalOptions {
     }
 
     /** Returns whether commands go to a master on this machine, about its own cluster. */
-    boolean usesLocalMaster() {
+    public boolean usesLocalMaster() {
         return server == null
                 && cluster == null
                 && ApiTarget.local(dataDirectory).isPresent();
     }
 
     /** Returns whether the node on this machine is known to be no master. */
-    boolean isLocalWorker() {
+    public boolean isLocalWorker() {
         try {
             return Json.readTree(Files.readAllBytes(dataDirectory.resolve("node.json")))
                     .path("roles")
@@ -95,11 +95,6 @@ public final class GlobalOptions {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    /** Discards the client, because a master that restarts has a new local token. */
-    void reconnect() {
-        client = null;
     }
 
     /** Returns the local node as the status source, unless options or a saved login select a server. */

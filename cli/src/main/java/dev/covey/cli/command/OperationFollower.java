@@ -9,29 +9,19 @@ import dev.covey.cli.output.OperationLog;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.elastic.ProjectSpec;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Mixin;
 
 /** Prints an operation's stages and log until it finishes. */
 public final class OperationFollower {
 
-    /** How long no master may answer while they swap places. */
-    private static final Duration SWAP_OUTAGE = Duration.ofMinutes(2);
-
     @Mixin
     public WaitOptions waitOptions = new WaitOptions();
 
-    private Duration restartTimeout = Duration.ZERO;
-    private boolean replacesLocalMaster;
     private String result = "";
-
-    /** Keeps following while the master is unreachable for up to this long. */
-    public void tolerateRestarts(Duration timeout) {
-        restartTimeout = timeout;
-    }
 
     /** Follows an operation unless {@code --no-wait} is set; throws if it does not succeed. */
     public void await(GlobalOptions globalOptions, JsonSource answer, InstantSource clock) {
@@ -43,13 +33,7 @@ public final class OperationFollower {
             return;
         }
 
-        if (operation.type().equals(OperationSpec.MASTER_SWAP)) {
-            tolerateRestarts(SWAP_OUTAGE);
-            replacesLocalMaster = globalOptions.usesLocalMaster();
-        }
-        Api.Operation last = restartTimeout.isZero()
-                ? follow(globalOptions, operation, clock)
-                : poll(globalOptions, operation, clock);
+        Api.Operation last = follow(globalOptions, operation, clock);
         if (output.isMachineReadable()) {
             output.document(last);
         }
@@ -81,43 +65,25 @@ public final class OperationFollower {
         return result;
     }
 
-    private Api.Operation follow(GlobalOptions globalOptions, Api.Operation started, InstantSource clock) {
-        String id = started.id();
-        OperationLog log = new OperationLog(started.status());
-        return waitOptions.awaitFirst(
-                globalOptions,
-                clock,
-                "operations",
-                Api.Operation::of,
-                item -> item.id().equals(id) && ended(globalOptions.output(), log, item),
-                stillRunning(id));
-    }
-
-    private Api.Operation poll(GlobalOptions options, Api.Operation started, InstantSource clock) {
-        String id = started.id();
-        Api.Operation operation = started;
-        OperationLog log = new OperationLog(started.status());
-        Instant answered = clock.instant();
-        Instant end = answered.plus(ApiRequests.parseDuration(waitOptions.timeout));
-        while (clock.instant().isBefore(end)) {
-            if (replacesLocalMaster && options.isLocalWorker()) {
-                return demoted(options.output(), operation);
-            }
-            try {
-                operation = Api.Operation.of(options.client().get(ApiRequests.of("operations", id)));
-                if (ended(options.output(), log, operation)) {
-                    return operation;
-                }
-                answered = clock.instant();
-            } catch (CliException e) {
-                if (clock.instant().isAfter(answered.plus(restartTimeout))) {
-                    throw e;
-                }
-                options.reconnect();
-            }
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+    private Api.Operation follow(GlobalOptions options, Api.Operation started, InstantSource clock) {
+        if (Set.of("upgrade", "node-reboot").contains(started.type())) {
+            waitOptions.expectAllNodes();
         }
-        throw new CliException(ExitCode.UNKNOWN, stillRunning(id));
+        boolean replacesLocalMaster = started.type().equals(OperationSpec.MASTER_SWAP) && options.usesLocalMaster();
+        OperationLog log = new OperationLog(started.status());
+        AtomicReference<Api.Operation> seen = new AtomicReference<>(started);
+        return waitOptions
+                .waiter(options, clock)
+                .until(
+                        () -> {
+                            if (replacesLocalMaster && options.isLocalWorker()) {
+                                return Optional.of(demoted(options.output(), seen.get()));
+                            }
+                            seen.set(
+                                    Api.Operation.of(options.client().get(ApiRequests.of("operations", started.id()))));
+                            return Optional.of(seen.get()).filter(operation -> ended(options.output(), log, operation));
+                        },
+                        stillRunning(started.id()));
     }
 
     /** The demotion is a swap's last step, and it ends root's access to the API on this machine. */
@@ -130,7 +96,7 @@ public final class OperationFollower {
 
     private String stillRunning(String id) {
         return "The operation is still running after %s. See 'covey operation show %s'."
-                .formatted(waitOptions.timeout, id);
+                .formatted(waitOptions.timeout(), id);
     }
 
     private static boolean ended(OutputPrinter output, OperationLog log, Api.Operation operation) {

@@ -1,12 +1,12 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.cluster.workloads.NamedResources;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.elastic.balancers.ElasticWorkload;
 import dev.covey.master.elastic.clusters.DeleteElasticCluster;
 import dev.covey.master.elastic.domains.DomainOrderHistory;
+import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreconditions;
@@ -72,10 +72,9 @@ record ElasticWorkloads() implements ProductWorkloads {
     @Override
     public Stream<String> impaired(Resources resources) {
         return resources.stream(ElasticKinds.ELASTIC_CLUSTER)
-                .filter(cluster -> {
-                    ElasticState state = ElasticState.of(resources.view(), cluster.id());
-                    return state.healthy() < state.size();
-                })
+                .filter(cluster -> ElasticState.of(resources.view(), cluster.id())
+                        .filter(state -> state.healthy() < state.size())
+                        .isPresent())
                 .map(cluster -> "service '%s'".formatted(cluster.name()));
     }
 

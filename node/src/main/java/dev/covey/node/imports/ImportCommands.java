@@ -1,5 +1,8 @@
 package dev.covey.node.imports;
 
+import java.time.InstantSource;
+import java.util.Optional;
+import dev.covey.cli.client.Waiter;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
@@ -25,7 +28,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class ImportCommands {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final String NAME = "The panel's name in Covey.";
 
     private ImportCommands() {}
@@ -51,7 +53,7 @@ public final class ImportCommands {
     void start(@Mixin GlobalOptions options, @Parameters(paramLabel = "PANEL", description = NAME) String name) {
         var panel = new PanelSwitch(options.client(), name);
         panel.set(true);
-        awaitActive(panel);
+        awaitActive(options, panel);
         options.output()
                 .done(
                         Json.object().put("name", name).put("started", true),
@@ -71,15 +73,10 @@ public final class ImportCommands {
                         "The nodes release the ports within seconds. The users stay.");
     }
 
-    private static void awaitActive(PanelSwitch panel) {
-        Clock clock = Clock.system();
-        long startedAt = clock.nanos();
-        for (String waiting = inactive(panel); !waiting.isEmpty(); waiting = inactive(panel)) {
-            if (clock.since(startedAt).compareTo(START_TIMEOUT) > 0) {
-                throw new CliException(
-                        ExitCode.FAILED, "Covey keeps trying, but not all inbounds are active: " + waiting);
-            }
-            TaskRunner.pause(POLL_INTERVAL);
+    private static void awaitActive(GlobalOptions options, PanelSwitch panel) {
+        var waiter = new Waiter(InstantSource.system(), START_TIMEOUT, options.output()::note);
+        if (waiter.poll(() -> Optional.of(inactive(panel)).filter(String::isEmpty)).isEmpty()) {
+            throw new CliException(ExitCode.FAILED, "Covey keeps trying, but not all inbounds are active: " + inactive(panel));
         }
     }
 

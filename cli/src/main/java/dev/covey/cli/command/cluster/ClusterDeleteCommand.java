@@ -6,7 +6,6 @@ import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.InstanceRemoval;
-import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.WaitOptions;
@@ -14,6 +13,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
+import dev.covey.runtime.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +78,7 @@ public final class ClusterDeleteCommand implements Runnable {
                 .delete(path);
         if (target.hasElastic()) {
             if (waitOptions.wait) {
-                new InstanceRemoval(client, ApiRequests.parseDuration(waitOptions.timeout)).awaitCluster(target.id());
+                new InstanceRemoval(client, waitOptions.waiter(options, Clock.system())).awaitCluster(target.id());
             }
             output.deleted(name, "Cluster '%s' deleted.".formatted(name));
             return;

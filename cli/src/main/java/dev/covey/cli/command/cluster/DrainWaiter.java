@@ -8,11 +8,10 @@ import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.command.WriteHook;
 import dev.covey.cli.output.CellFormatter;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
@@ -23,7 +22,6 @@ import tools.jackson.databind.JsonNode;
  */
 public final class DrainWaiter implements WriteHook {
     private static final String NODES = "nodes";
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final InstantSource clock;
 
@@ -37,26 +35,34 @@ public final class DrainWaiter implements WriteHook {
     @Override
     public void finish(GlobalOptions options, JsonNode written, String sentence) {
         Api.Node node = Api.Node.of(written);
-        Instant end = clock.instant().plus(ApiRequests.parseDuration(waitOptions.timeout));
         String name = CellFormatter.text(node.name());
-        String shown = "";
-        for (String left = leaving(options, node); !left.isEmpty(); left = leaving(options, node)) {
-            String pending = "Node '%s' is out of service, but still has: %s.".formatted(name, left);
-            if (!waitOptions.wait) {
-                options.output().done(node, pending);
-                return;
+        if (!waitOptions.wait) {
+            String left = leaving(options, node);
+            options.output().done(node, left.isEmpty() ? sentence : pending(name, left));
+            return;
+        }
+        AtomicReference<String> shown = new AtomicReference<>("");
+        Optional<String> drained = waitOptions.waiter(options, clock).poll(() -> {
+            String left = leaving(options, node);
+            if (left.isEmpty()) {
+                return Optional.of(sentence);
             }
-            requireProgress(options, node, pending);
-            if (!clock.instant().isBefore(end)) {
-                throw new CliException(ExitCode.UNKNOWN, pending + " The drain goes on. See 'covey operation list'.");
-            }
-            if (!left.equals(shown)) {
-                shown = left;
+            requireProgress(options, node, pending(name, left));
+            if (!left.equals(shown.getAndSet(left))) {
                 options.output().note("Waiting for these to leave: %s.".formatted(left));
             }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
-        options.output().done(node, sentence);
+            return Optional.empty();
+        });
+        options.output()
+                .done(
+                        node,
+                        drained.orElseThrow(() -> new CliException(
+                                ExitCode.UNKNOWN,
+                                pending(name, shown.get()) + " The drain goes on. See 'covey operation list'.")));
+    }
+
+    private static String pending(String node, String left) {
+        return "Node '%s' is out of service, but still has: %s.".formatted(node, left);
     }
 
     /** Describes what has yet to leave; empty if nothing has. */

@@ -9,6 +9,7 @@ import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,7 +20,6 @@ import picocli.CommandLine.Parameters;
 public final class MasterCommands {
 
     private static final String ALL = "masters";
-    private static final String EVENTS = "events";
 
     private final InstantSource clock;
 
@@ -38,16 +38,13 @@ public final class MasterCommands {
         String id = changed.id();
         String quorumRole = votingRole(client, id);
         if (waitOptions.wait && quorumRole.isEmpty()) {
-            waitOptions.awaitFirst(
-                    options,
-                    clock,
-                    EVENTS,
-                    Api.Event::of,
-                    event -> isQuorumChange(event) && !votingRole(client, id).isEmpty(),
-                    ("Node '%s' is being promoted, but the other masters did not admit it within"
-                                    + " %s. See 'covey events' and 'covey node show'.")
-                            .formatted(node, waitOptions.timeout));
-            quorumRole = votingRole(client, id);
+            quorumRole = waitOptions
+                    .waiter(options, clock)
+                    .until(
+                            () -> Optional.of(votingRole(client, id)).filter(role -> !role.isEmpty()),
+                            ("Node '%s' is being promoted, but the other masters did not admit it within"
+                                            + " %s. See 'covey events' and 'covey node show'.")
+                                    .formatted(node, waitOptions.timeout()));
         }
         options.output().done(changed, describeRole(node, quorumRole));
     }
@@ -80,24 +77,21 @@ public final class MasterCommands {
         confirm.ask("Demote master '" + node + "'");
         String id =
                 Api.Node.of(client.get(ApiRequests.of(NodeCommands.ALL, node))).id();
+        boolean local = options.usesLocalMaster();
         client.delete(path + (force ? "?force=true" : ""));
         boolean there = !votingRole(client, id).isEmpty();
         if (waitOptions.wait && there) {
-            waitOptions.awaitFirst(
-                    options,
-                    clock,
-                    EVENTS,
-                    Api.Event::of,
-                    event -> isQuorumChange(event) && votingRole(client, id).isEmpty(),
-                    "Node '%s' is being demoted, but is still a master after %s. See 'covey events'."
-                            .formatted(node, waitOptions.timeout));
+            // A demotion of this machine ends root's access to the API here.
+            waitOptions
+                    .waiter(options, clock)
+                    .untilTrue(
+                            () -> (local && options.isLocalWorker())
+                                    || votingRole(client, id).isEmpty(),
+                            "Node '%s' is being demoted, but is still a master after %s. See 'covey events'."
+                                    .formatted(node, waitOptions.timeout()));
             there = false;
         }
         output.deleted(node, "Node '%s' %s a worker.".formatted(node, there ? "becomes" : "is"));
-    }
-
-    private static boolean isQuorumChange(Api.Event event) {
-        return event.reason().equals("quorum_changed");
     }
 
     /** Returns "voter" or "learner"; empty if the node is not a master. */

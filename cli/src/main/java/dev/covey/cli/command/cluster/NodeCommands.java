@@ -71,8 +71,11 @@ public final class NodeCommands {
             state += ", slow";
         }
         if (node.hasDegraded()) {
-            state += ", degraded"; }
-        if (node.hasNeedsReboot()) { state += ", needs reboot"; }
+            state += ", degraded";
+        }
+        if (node.hasNeedsReboot()) {
+            state += ", needs reboot";
+        }
         if (node.status().json().has(StatusReport.LAST_KNOWN)) {
             state += " (was " + CellFormatter.text(node.status().json().path(StatusReport.LAST_KNOWN)) + ")";
         }
@@ -133,10 +136,17 @@ public final class NodeCommands {
         follow.awaitResult(globalOptions, reply, clock, "Done.");
     }
 
-    @Command(name = "reboot", description = {
+    @Command(
+            name = "reboot",
+            description = {
                 "Reboots machines one at a time, and optionally installs their updates first.",
-                "It keeps the quorum, waits until each node and all workloads are healthy, and moves singletons back. It stops at the first failure; 'covey operation retry' goes on from there."})
-    void reboot(@Mixin GlobalOptions globalOptions, @Mixin ConfirmOption confirm, @Mixin OperationFollower follow, @Mixin RebootOptions reboot) {
+                "It keeps the quorum, waits until each node and all workloads are healthy, and moves singletons back. It stops at the first failure; 'covey operation retry' goes on from there."
+            })
+    void reboot(
+            @Mixin GlobalOptions globalOptions,
+            @Mixin ConfirmOption confirm,
+            @Mixin OperationFollower follow,
+            @Mixin RebootOptions reboot) {
         String path = ApiRequests.of(ALL) + ":reboot";
         OutputPrinter output = globalOptions.output();
         if (reboot.plan || !output.isMachineReadable()) {
@@ -145,8 +155,9 @@ public final class NodeCommands {
         if (!reboot.plan) {
             confirm.ask("Reboot these machines");
             ApiReply started = globalOptions.client().post(path, reboot.request());
-            output.note("The masters go on without this command. See 'covey operation show %s'.".formatted(CellFormatter.text(Api.Operation.of(started).id())));
-            follow.waitOptions.defaultTimeout(RebootOptions.TIMEOUT);
+            output.note("The masters go on without this command. See 'covey operation show %s'."
+                    .formatted(CellFormatter.text(Api.Operation.of(started).id())));
+
             follow.awaitResult(globalOptions, started, clock, "Done:");
         }
     }

@@ -114,7 +114,7 @@ public final class UpgradeCommands implements Runnable {
             throw new CliException(ExitCode.CONFLICT, join(plan.obstacles(), " "));
         }
         if (!planOnly) {
-            follower.tolerateRestarts(timeout.plusMinutes(3));
+
             follower.await(connection, connection.client().post(UPGRADE, request.version(target)), clock);
             if (follower.waitOptions.wait) {
                 requireReadableRows(target);

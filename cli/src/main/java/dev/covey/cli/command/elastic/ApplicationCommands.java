@@ -61,7 +61,7 @@ public abstract sealed class ApplicationCommands permits ServiceCommands, JobCom
         confirm.ask("Delete %s '%s'".formatted(noun, name));
         confirm.client(options).delete(path);
         if (waiting.wait) {
-            new InstanceRemoval(options.client(), ApiRequests.parseDuration(waiting.timeout)).awaitCluster(id);
+            new InstanceRemoval(options.client(), waiting.waiter(options, clock)).awaitCluster(id);
         }
         options.output().deleted(name, target.title() + " deleted.");
     }

@@ -113,7 +113,7 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
 
     /** Runs a command, or a job's own for null, and returns its exit code. */
     int run(WaitOptions waiting, @Nullable List<String> command, InstantSource clock) {
-        Duration timeout = ApiRequests.parseDuration(waiting.timeout);
+        Duration timeout = ApiRequests.parseDuration(waiting.timeout());
         var run = new ClusterRun(options.client(), path, noun, command == null ? List.of() : command);
         if (!waiting.wait) {
             options.output()

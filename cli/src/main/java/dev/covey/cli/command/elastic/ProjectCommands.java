@@ -20,7 +20,6 @@ import dev.covey.cli.project.ProjectDeployer;
 import dev.covey.cli.project.ProjectReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,9 +43,6 @@ public final class ProjectCommands {
     private static final String ALL = "projects";
     private static final String NAME = "The project's name.";
     private static final String REPOSITORY = "Backup repository to use. Defaults to the only one.";
-
-    /** The master goes on by itself, so a command waits for another master for this long. */
-    private static final Duration MAX_OUTAGE = Duration.ofMinutes(2);
 
     private final InstantSource clock;
 
@@ -163,7 +159,7 @@ public final class ProjectCommands {
     }
 
     private void await(GlobalOptions options, OperationFollower follow, JsonSource operation) {
-        follow.tolerateRestarts(MAX_OUTAGE);
+
         follow.await(options, operation, clock);
         if (follow.waitOptions.wait && !options.output().isMachineReadable()) {
             options.output().value(follow.result());

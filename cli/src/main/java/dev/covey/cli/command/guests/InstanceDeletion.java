@@ -7,6 +7,7 @@ import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.command.WriteHook;
+import dev.covey.runtime.time.Clock;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 
@@ -30,7 +31,7 @@ public final class InstanceDeletion implements WriteHook {
         String draining = "Instance '%s' is deleted once it has finished its requests.".formatted(name);
         if (member.isPresent() && waitOptions.wait) {
             options.output().note(draining);
-            new InstanceRemoval(options.client(), ApiRequests.parseDuration(waitOptions.timeout))
+            new InstanceRemoval(options.client(), waitOptions.waiter(options, Clock.system()))
                     .awaitInstance(member.get().id());
         }
         options.output().deleted(name, member.isEmpty() || waitOptions.wait ? sentence : draining);

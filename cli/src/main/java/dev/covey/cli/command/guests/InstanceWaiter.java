@@ -3,6 +3,7 @@ package dev.covey.cli.command.guests;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.json.JsonSource;
@@ -10,6 +11,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.InstanceProgress;
 import dev.covey.model.ShellWords;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Waits until a worker has applied a change to an instance, and prints the outcome. */
@@ -40,15 +42,14 @@ record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSou
     Api.Instance await(JsonSource written, Predicate<Api.Instance> condition) {
         Api.Instance changed = Api.Instance.of(written);
         String name = CellFormatter.text(changed.name());
-        Api.Instance now = waitOptions.awaitFirst(
-                options,
-                clock,
-                "instances",
-                Api.Instance::of,
-                item -> item.id().equals(changed.id())
-                        && (InstanceProgress.isStuck(item, changed)
-                                || (InstanceProgress.isSettled(item, changed) && condition.test(item))),
-                "Timed out waiting for instance '%s'. See 'covey instance list'.".formatted(name));
+        Api.Instance now = waitOptions
+                .waiter(options, clock)
+                .until(
+                        () -> Optional.of(Api.Instance.of(
+                                        options.client().get(ApiRequests.of("instances", changed.id()))))
+                                .filter(item -> InstanceProgress.isStuck(item, changed)
+                                        || (InstanceProgress.isSettled(item, changed) && condition.test(item))),
+                        "Timed out waiting for instance '%s'. See 'covey instance list'.".formatted(name));
         if (InstanceProgress.isStuck(now, changed)) {
             throw new CliException(
                     ExitCode.FAILED,

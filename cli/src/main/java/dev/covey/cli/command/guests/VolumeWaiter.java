@@ -3,12 +3,14 @@ package dev.covey.cli.command.guests;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.command.WriteHook;
 import dev.covey.cli.output.CellFormatter;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
@@ -32,16 +34,14 @@ public final class VolumeWaiter implements WriteHook {
     }
 
     private Api.Volume await(GlobalOptions options, Api.Volume changed) {
-        Api.Volume now = waitOptions.awaitFirst(
-                options,
-                clock,
-                "volumes",
-                Api.Volume::of,
-                item -> item.id().equals(changed.id())
-                        && (state(item).equals("Unreachable")
-                                || (!state(item).equals("Pending")
-                                        && item.status().generation() >= changed.generation())),
-                "Timed out waiting for the volume. See 'covey volume list'.");
+        Api.Volume now = waitOptions
+                .waiter(options, clock)
+                .until(
+                        () -> Optional.of(Api.Volume.of(options.client().get(ApiRequests.of("volumes", changed.id()))))
+                                .filter(item -> state(item).equals("Unreachable")
+                                        || (!state(item).equals("Pending")
+                                                && item.status().generation() >= changed.generation())),
+                        "Timed out waiting for the volume. See 'covey volume list'.");
         if (!List.of("Ready", "Degraded").contains(state(now))) {
             throw new CliException(
                     ExitCode.FAILED,

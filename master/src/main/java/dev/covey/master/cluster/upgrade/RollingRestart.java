@@ -1,19 +1,19 @@
 package dev.covey.master.cluster.upgrade;
 
-import dev.covey.runtime.time.Clock;
-import dev.covey.model.cluster.CoreKinds;
-import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.runtime.quorum.QuorumMember;
-import dev.covey.runtime.quorum.QuorumMembership;
-import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.resource.Resource;
+import dev.covey.runtime.quorum.FaultTolerance;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -34,7 +34,10 @@ record RollingRestart(JobContext context, QuorumMembership quorum, Clock clock, 
     /** Returns false if quorum depends on the node only because another voter is unreachable. */
     static boolean mayRestart(QuorumView quorum, String node) {
         FaultTolerance tolerance = quorum.tolerance(_ -> "");
-        return quorum.member(node).filter(QuorumMember::votes).filter(quorum::isReachable).isEmpty()
+        return quorum.member(node)
+                        .filter(QuorumMember::votes)
+                        .filter(quorum::isReachable)
+                        .isEmpty()
                 || tolerance.mayLose() > 0
                 || tolerance.reached() == tolerance.votes().size();
     }
@@ -63,7 +66,8 @@ record RollingRestart(JobContext context, QuorumMembership quorum, Clock clock, 
                 name,
                 "catch up with the database",
                 QUORUM_TIMEOUT,
-                () -> Optional.of(quorum.view()).filter(view -> view.member(node).isEmpty() || quorum.caughtUp(node)));
+                () -> Optional.of(quorum.view())
+                        .filter(view -> view.member(node).isEmpty() || quorum.caughtUp(node)));
     }
 
     /** A voter whose machine shuts down stays reachable while its singletons move away. */
@@ -71,7 +75,12 @@ record RollingRestart(JobContext context, QuorumMembership quorum, Clock clock, 
         return view.member(node).filter(QuorumMember::votes).isPresent()
                 && view.voters().stream()
                         .filter(voter -> !voter.node().equals(node))
-                        .flatMap(voter -> context.resources().get(CoreKinds.NODE, voter.node()).flatMap(Resource::status).stream())
+                        .flatMap(voter ->
+                                context
+                                        .resources()
+                                        .get(CoreKinds.NODE, voter.node())
+                                        .flatMap(Resource::status)
+                                        .stream())
                         .anyMatch(NodeStatus::stopsMachine);
     }
 
@@ -82,13 +91,19 @@ record RollingRestart(JobContext context, QuorumMembership quorum, Clock clock, 
         String own = ObservedNode.of(state.resources().view(), view.self()).version();
         var successor = state.nodes().stream()
                 .filter(node -> node.spec().master() && !node.id().equals(view.self()))
-                .filter(node -> view.member(node.id()).filter(QuorumMember::votes).filter(view::isReachable).isPresent())
+                .filter(node -> view.member(node.id())
+                        .filter(QuorumMember::votes)
+                        .filter(view::isReachable)
+                        .isPresent())
                 .max(Comparator.comparing(node -> !state.version(node).equals(own)));
         if (successor.isPresent()) {
             context.log("handing over to '%s'".formatted(successor.get().name()));
             // Repeats a failed transfer. After a successful one, the wait's leadership check throws.
             await(name, "hand over", QUORUM_TIMEOUT, () -> {
-                quorum.transferLeadership(successor.get().id()).handle((_, _) -> true).toCompletableFuture().join();
+                quorum.transferLeadership(successor.get().id())
+                        .handle((_, _) -> true)
+                        .toCompletableFuture()
+                        .join();
                 return Optional.empty();
             });
         }
@@ -97,7 +112,8 @@ record RollingRestart(JobContext context, QuorumMembership quorum, Clock clock, 
     /** Returns the first result of a probe, or fails the job. {@code what} completes "Node 'x' did not". */
     <T> T await(String name, String what, Duration timeout, Supplier<Optional<T>> probe) throws InterruptedException {
         return poll(timeout, probe)
-                .orElseThrow(() -> stop("Node '%s' did not %s within %d s.".formatted(name, what, timeout.toSeconds())));
+                .orElseThrow(
+                        () -> stop("Node '%s' did not %s within %d s.".formatted(name, what, timeout.toSeconds())));
     }
 
     /** Returns the first result of a probe; empty after the timeout. Throws if the job must end. */
