@@ -19,6 +19,8 @@ import java.util.Optional;
 @StoredAt("file/switch")
 record SwitchRecord(
         String attempt, String from, String to, int timeoutSeconds, Instant expires, Optional<String> outcome) {
+    static final String INTERRUPTED = "Its restart was interrupted.";
+
     private static final int MAX_BYTES = 256 << 10;
 
     static Optional<SwitchRecord> read(DataDirectory directory) {
@@ -44,6 +46,6 @@ record SwitchRecord(
 
     /** Returns why it failed; empty while it runs and after a success. */
     String failure(Instant now) {
-        return outcome.orElse(isRunning(now) ? "" : "Its restart was interrupted.");
+        return outcome.orElse(isRunning(now) ? "" : INTERRUPTED);
     }
 }

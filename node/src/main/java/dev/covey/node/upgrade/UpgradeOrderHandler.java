@@ -31,6 +31,7 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
     private final TaskRunner tasks;
     private final NodeRequestListener others;
     private boolean staging;
+    private boolean startedSwitch;
     private String failedAttempt = "";
     private String stagingFailure = "";
 
@@ -72,6 +73,10 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
         try {
             InstalledVersions versions = InstalledVersions.of(Optional.of("self"));
             Optional<SwitchRecord> last = SwitchRecord.read(directory);
+            if (last.filter(this::isInterrupted).isPresent()) {
+                last = Optional.of(new VersionSwitch(directory, clock).resume(order.getAttempt(), versions));
+                startedSwitch = last.get().outcome().isEmpty();
+            }
             if (last.filter(record -> record.isRunning(clock.instant())).isPresent()) {
                 return report.setSwitching(true).build();
             }
@@ -97,6 +102,17 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
         return report.build();
     }
 
+    /**
+     * Returns whether a master's switch has lost its process, as in a power cut. One that this agent has started may
+     * not have its lock yet. Any other has restarted this agent, so it holds the lock if it is alive.
+     */
+    private boolean isInterrupted(SwitchRecord record) {
+        return record.outcome().isEmpty()
+                && !startedSwitch
+                && !record.attempt().equals(VersionSwitch.LOCAL)
+                && !new VersionSwitch(directory, clock).isAlive();
+    }
+
     private void act(UpgradeOrder order, InstalledVersions versions, UpgradeReport.Builder report) throws IOException {
         switch (order.getAction()) {
             case STAGE -> {
@@ -117,6 +133,7 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
                 }
                 Path to = order.getDigest().isEmpty() ? versions.previous() : versions.folder(order.getDigest());
                 new VersionSwitch(directory, clock).start(order.getAttempt(), versions, to, order.getTimeoutSeconds());
+                startedSwitch = true;
                 report.setSwitching(true);
             }
             case REPORT, UNRECOGNIZED -> {}

@@ -73,12 +73,42 @@ record VersionSwitch(DataDirectory directory, Clock clock, Consumer<Path> servic
         }
     }
 
+    /** Returns whether a process performs a switch. It has recorded the outcome before this turns false. */
+    boolean isAlive() {
+        return DirectoryLock.holder(lock()).isPresent();
+    }
+
+    private Path lock() {
+        return directory.upgrade().resolve("lock");
+    }
+
+    /**
+     * Goes on with a switch whose process has ended, and returns its new record. The caller is a node that has got a
+     * master's order, so its version is healthy.
+     *
+     * @param attempt that of the order
+     */
+    SwitchRecord resume(String attempt, InstalledVersions versions) throws IOException {
+        SwitchRecord last = SwitchRecord.read(directory).orElseThrow();
+        if (last.outcome().isPresent()) {
+            return last;
+        }
+        if (versions.running().toString().equals(last.to())) {
+            last.ended("").write(directory);
+        } else if (last.attempt().equals(attempt)) {
+            start(attempt, versions, Path.of(last.to()), last.timeoutSeconds());
+        } else {
+            last.ended(SwitchRecord.INTERRUPTED).write(directory);
+        }
+        return SwitchRecord.read(directory).orElseThrow();
+    }
+
     /** Performs the recorded switch and records its outcome. */
     void perform() {
         SwitchRecord record = SwitchRecord.read(directory)
                 .filter(last -> last.isRunning(clock.instant()))
                 .orElseThrow(() -> UpgradePrograms.refused("No upgrade is pending. Use 'covey upgrade local'."));
-        try (DirectoryLock _ = DirectoryLock.take(directory.upgrade().resolve("lock"))) {
+        try (DirectoryLock _ = DirectoryLock.take(lock())) {
             String failure;
             try {
                 failure = switchOrRollBack(record);

@@ -44,4 +44,21 @@ final class VersionSwitchTest {
         assertThat(SwitchRecord.read(directory).orElseThrow().failure(clock.instant()))
                 .contains(message);
     }
+
+    @ParameterizedTest
+    @CsvSource({"new, ordered, ''", "old, another, Its restart was interrupted."})
+    void aSwitchThatLostItsPowerEndsAtTheNextOrder(String running, String attempt, String failure, @TempDir Path place)
+            throws IOException {
+        Clock clock = Clock.system();
+        DataDirectory directory = new DataDirectory(place.resolve("data"));
+        directory.prepare();
+        Instant expires = clock.instant().plus(Duration.ofHours(1));
+        new SwitchRecord("ordered", "/opt/old", "/opt/new", 180, expires, Optional.empty()).write(directory);
+        VersionSwitch next = new VersionSwitch(directory, clock, _ -> {});
+
+        assertThat(next.isAlive()).isFalse();
+        assertThat(next.resume(attempt, new InstalledVersions(Path.of("/opt", running)))
+                        .outcome())
+                .contains(failure);
+    }
 }
