@@ -252,6 +252,10 @@ final class ResourcesTest {
         assertThat(less.json().path("detail").asString()).contains("covey master remove master-1");
         assertThat(root.get(path).json().path("zone").asString()).isEqualTo("a");
         assertThat(root.patch(path, "{\"role\":\"king\"}").status()).isEqualTo(400);
+        assertThat(root.patch(path, "{\"role\":\"master\"}").json().path("roles"))
+                .hasToString("[\"master\"]");
+        assertThat(root.patch(path, "{\"role\":\"master,worker\"}").json().path("roles"))
+                .hasToString("[\"master\",\"worker\"]");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.covey.model.cluster;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.SinceLevel;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -14,9 +15,16 @@ import java.util.Optional;
  * @param keep number of this cluster's backups to retain
  * @param passphrase encrypts the backups
  * @param access present if the destination is a bucket
+ * @param mountPoint where the directory's own disk was mounted when the destination was set; absent if it has none
  */
 public record BackupSchedule(
-        Instant since, String to, int everyHours, int keep, SealedSecret passphrase, Optional<BucketAccess> access) {
+        Instant since,
+        String to,
+        int everyHours,
+        int keep,
+        SealedSecret passphrase,
+        Optional<BucketAccess> access,
+        @SinceLevel(2) Optional<String> mountPoint) {
 
     /** The prefix of S3 destinations. */
     public static final String BUCKET = "s3://";

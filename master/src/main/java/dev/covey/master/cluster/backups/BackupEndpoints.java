@@ -18,6 +18,7 @@ import dev.covey.model.Destination;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.runtime.ids.IdGenerator;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,11 @@ public final class BackupEndpoints {
                 body.passphrase(),
                 new ChangeBackups.Bucket(body.endpoint(), body.region(), body.accessKey(), body.secretKey()));
         String cluster = executor.reader().local().needOwnCluster().id();
-        return executor.change(call, new ChangeBackups(cluster, settings, seals));
+        body.to().ifPresent(to -> BackupSchedule.checkDestination("to", to));
+        Optional<String> mountPoint = body.to()
+                .filter(to -> to.startsWith("/"))
+                .flatMap(to -> MountTable.read().ownMountPoint(Path.of(to)));
+        return executor.change(call, new ChangeBackups(cluster, settings, mountPoint, seals));
     }
 
     private ApiResponse save(ApiCall call) {

@@ -38,7 +38,10 @@ public record BackupTargetResolver(InstantSource clock) {
 
     /** Returns the target for a destination, using the schedule's credentials. */
     BackupTarget at(String to, BackupSchedule schedule, String row, StoreSealer seals) {
-        return at(to, schedule.access().map(known -> open(known, row, seals)));
+        BackupTarget target = at(to, schedule.access().map(known -> open(known, row, seals)));
+        return target instanceof DirectoryTarget local
+                ? new DirectoryTarget(local.directory(), schedule.mountPoint())
+                : target;
     }
 
     private static S3Credentials open(BucketAccess known, String row, StoreSealer seals) {

@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -22,8 +23,10 @@ import java.util.Optional;
  * Updates the backup destination and schedule; absent fields are unchanged.
  *
  * @param cluster id
+ * @param mountPoint where the disk of a new destination is mounted, if it has one of its own
  */
-public record ChangeBackups(String cluster, Settings settings, StoreSealer seals) implements Command {
+public record ChangeBackups(String cluster, Settings settings, Optional<String> mountPoint, StoreSealer seals)
+        implements Command {
 
     private static final int DAILY = 24;
     private static final int WEEK = 7;
@@ -66,7 +69,10 @@ public record ChangeBackups(String cluster, Settings settings, StoreSealer seals
     @Override
     public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.OWN_CLUSTER, cluster);
-        BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), context.now());
+        // Until an upgrade is finalized, only fstab says what must be mounted.
+        boolean recordsMounts = FeatureLevel.isKnownToReach(context.resources().view(), 2);
+        BackupSchedule schedule = schedule(
+                old.spec().backups(), old.key().specRow(), context.now(), mountPoint.filter(_ -> recordsMounts));
         OwnClusterSpec spec = old.spec().with(schedule);
         return CommandPlan.of(
                 context.newTransaction().update(old, spec),
@@ -74,7 +80,8 @@ public record ChangeBackups(String cluster, Settings settings, StoreSealer seals
                 "to %s every %d h".formatted(schedule.to(), schedule.everyHours()));
     }
 
-    private BackupSchedule schedule(Optional<BackupSchedule> was, String row, Instant now) {
+    private BackupSchedule schedule(
+            Optional<BackupSchedule> was, String row, Instant now, Optional<String> newMountPoint) {
         String to = settings.to().or(() -> was.map(BackupSchedule::to)).orElseThrow(() -> no("to"));
         SealedSecret passphrase = settings.passphrase()
                 .map(text -> sealed(row, text))
@@ -91,7 +98,8 @@ public record ChangeBackups(String cluster, Settings settings, StoreSealer seals
                         .orElse(DAILY),
                 settings.keep().or(() -> was.map(BackupSchedule::keep)).orElse(WEEK),
                 passphrase,
-                access);
+                access,
+                settings.to().isPresent() ? newMountPoint : was.flatMap(BackupSchedule::mountPoint));
     }
 
     private SealedSecret sealed(String row, String passphrase) {

@@ -2,21 +2,37 @@ package dev.covey.master.cluster.backups;
 
 import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Stores backups in a local or mounted directory. Only their owner can access the files. */
-public record DirectoryTarget(Path directory) implements BackupTarget {
+/**
+ * Stores backups in a local or mounted directory. Only their owner can access the files.
+ *
+ * @param mountPoint where a file system must be mounted, if the directory is below it
+ */
+public record DirectoryTarget(Path directory, Optional<String> mountPoint) implements BackupTarget {
 
     private static final int MOST = 10_000;
 
+    /** A directory of whose disk nothing is known. */
+    public DirectoryTarget(Path directory) {
+        this(directory, Optional.empty());
+    }
+
+    private MountTable checkedMounts() throws IOException {
+        MountTable mounts = MountTable.read();
+        mounts.requireMounted(directory.toFile().getCanonicalFile().toPath(), mountPoint);
+        return mounts;
+    }
+
     @Override
     public List<Stored> list() throws IOException {
+        var _ = checkedMounts();
         List<Stored> all = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.limit(MOST).toList()) {
@@ -30,10 +46,9 @@ public record DirectoryTarget(Path directory) implements BackupTarget {
 
     @Override
     public void put(String name, Path file) throws IOException {
+        MountTable mounts = checkedMounts();
         DurableFiles.createPrivateDirectories(directory);
-        requireLasting(
-                directory.toRealPath(),
-                Files.readAllLines(Path.of("/proc/self/mountinfo"), StandardCharsets.ISO_8859_1));
+        requireLasting(directory.toRealPath(), mounts.mounted());
         DurableFiles.copy(file, directory.resolve(name));
     }
 

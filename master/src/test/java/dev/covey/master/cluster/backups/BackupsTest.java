@@ -91,6 +91,7 @@ class BackupsTest {
                 everyHours,
                 keep,
                 ResourceSeeder.sealed(PASSPHRASE),
+                Optional.empty(),
                 Optional.empty());
         bench.seed.change(CoreKinds.OWN_CLUSTER, CLUSTER, spec -> spec.with(schedule));
         bench.settle();
