@@ -78,7 +78,7 @@ public final class DoctorChecks {
         clock(seen).ifPresent(findings::add);
         clusterTime(seen).ifPresent(findings::add);
         findings.add(certificate());
-        if (node.get().worker()) {
+        if (directory.purposes().map(all -> !all.isEmpty()).orElse(node.get().worker())) {
             findings.add(core());
             findings.addAll(worker(node.get(), seen, trial));
         }

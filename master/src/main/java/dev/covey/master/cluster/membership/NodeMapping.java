@@ -71,10 +71,12 @@ public record NodeMapping(NodeWorkloads workloads) implements SettingsMapping<No
         Resources resources = write.resources();
         Resource<NodeSpec, NodeStatus> old =
                 resources.require(CoreKinds.NODE, write.meta().id());
-        after.role().ifPresent(role -> requireSameRole(old, role));
+        Set<NodeRole> roles =
+                after.role().map(names -> checkedRoles(old, names)).orElse(was.roles());
         CommandPreconditions.unlocked(resources);
         List<String> observed = ObservedAddresses.of(resources.view(), old.id());
-        NodeSpec spec = translated(was, applied(was, after, write), write.gives("links"), observed);
+        NodeSpec spec = translated(was, applied(was, after, write), write.gives("links"), observed)
+                .withRoles(roles);
         // A node that reports an address may take it, so that nodes can exchange theirs.
         boolean holds = spec.links().stream().allMatch(link -> has(observed, link.address()));
         NodeAddressCheck.mustNotMoveToLoopback(resources, old, spec);
@@ -84,7 +86,8 @@ public record NodeMapping(NodeWorkloads workloads) implements SettingsMapping<No
             }
             write.builder().expectUnchanged(Key.specPrefix(CoreKinds.NODE));
         }
-        new PurposeRemovalCheck(resources, old, workloads).check(spec.purposes(), write.builder());
+        new PurposeRemovalCheck(resources, old, workloads)
+                .check(was.worker() && !spec.worker() ? Set.of() : spec.purposes(), write.builder());
         return spec;
     }
 
@@ -122,11 +125,14 @@ public record NodeMapping(NodeWorkloads workloads) implements SettingsMapping<No
         return moves ? spec.withPublicAddress(spec.address()) : spec;
     }
 
-    /** Roles are changed by operations of their own, because they change the quorum. */
-    private static void requireSameRole(Resource<NodeSpec, NodeStatus> node, String roleNames) {
+    /**
+     * A master may become a worker too, or cease to be one. Other changes affect the quorum, and have commands of their
+     * own.
+     */
+    private static Set<NodeRole> checkedRoles(Resource<NodeSpec, NodeStatus> node, String roleNames) {
         Set<NodeRole> from = node.spec().roles();
         Set<NodeRole> to = NodeInputParser.roles(Optional.of(roleNames));
-        if (!to.equals(from)) {
+        if (!to.equals(from) && !(node.spec().master() && withoutWorker(to).equals(withoutWorker(from)))) {
             throw CommandPreconditions.conflict(
                     "role_fixed",
                     "Cannot change the role of node '%s' from %s to %s with an update."
@@ -134,6 +140,11 @@ public record NodeMapping(NodeWorkloads workloads) implements SettingsMapping<No
                                             node.name(), NodeInputParser.roleNames(from), NodeInputParser.roleNames(to))
                             + roleChangeHint(node.name(), from, to));
         }
+        return to;
+    }
+
+    private static List<NodeRole> withoutWorker(Set<NodeRole> roles) {
+        return roles.stream().filter(role -> role != NodeRole.WORKER).sorted().toList();
     }
 
     private static String roleChangeHint(String node, Set<NodeRole> from, Set<NodeRole> to) {

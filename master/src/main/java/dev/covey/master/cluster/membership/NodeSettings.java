@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param standInSeconds How long a master must be lost, at least 10 seconds, before this worker takes its place; 0 for
  *     never.
  * @param purposes What it may be given as a worker. A purpose that is in use cannot be removed.
- * @param role Must be its present role; other operations change that.
+ * @param role Gives a master the worker role or takes it away: master,worker or master. Other changes of role have
+ *     operations of their own.
  */
 public record NodeSettings(
         @Setting(byDefault = "\"\"", label = "ZONE") String zone,
