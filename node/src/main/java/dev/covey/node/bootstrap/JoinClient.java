@@ -15,6 +15,8 @@ import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,8 +37,12 @@ import tools.jackson.databind.JsonNode;
  */
 final class JoinClient {
 
+    /** The error code of a request that got no response. */
+    static final String NO_RESPONSE = "join_failed";
+
     private static final int LARGEST_REPLY = 1 << 20;
     private static final int MAX_HANDSHAKES = 3;
+    private static final int PROBE_MILLIS = 2000;
 
     private static final Duration MAX_CONNECT = Duration.ofSeconds(20);
     private static final Duration STAGGER = Duration.ofSeconds(1);
@@ -76,7 +82,8 @@ final class JoinClient {
         List<String> why = masters.stream()
                 .map(master -> master + ": " + failed.getOrDefault(master, "no answer"))
                 .toList();
-        faults.add("No master of the join string answers. %s. Open the port".formatted(String.join("; ", why))
+        faults.add("No master of the join string answers. %s. Check that Covey runs and open the port"
+                        .formatted(String.join("; ", why))
                 + " there, or create a new join string."
                 + (masters.stream().map(HostPort::host).allMatch(HostLiterals::isPrivate)
                         ? " It names only private addresses: if the masters are behind NAT,"
@@ -84,6 +91,20 @@ final class JoinClient {
                                 + " for each."
                         : ""));
         return Optional.empty();
+    }
+
+    /** Returns whether no master accepts connections, although the machine of one is up. A restart looks like this. */
+    boolean isRefused() {
+        boolean refused = false;
+        for (HostPort master : string.masters()) {
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress(master.host(), master.port()), PROBE_MILLIS);
+                return false;
+            } catch (IOException e) {
+                refused |= e instanceof ConnectException;
+            }
+        }
+        return refused;
     }
 
     /** Returns why no master of this cluster responds at an open port; empty if one does. */
@@ -118,7 +139,7 @@ final class JoinClient {
             return ask(master, path, body);
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
-                    "join_failed", "No response from %s: %s. Try again.".formatted(master, NodeHttpsClient.reason(e))));
+                    NO_RESPONSE, "No response from %s: %s. Try again.".formatted(master, NodeHttpsClient.reason(e))));
         }
     }
 

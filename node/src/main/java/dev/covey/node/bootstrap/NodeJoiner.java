@@ -45,6 +45,8 @@ public final class NodeJoiner {
 
     private static final Duration MAX_ELECTION = Duration.ofSeconds(30);
 
+    private static final Duration MAX_RESTART = Duration.ofMinutes(1);
+
     private final Clock clock;
     private final String version;
     private final Consumer<String> notes;
@@ -104,11 +106,11 @@ public final class NodeJoiner {
 
     private Checked check(JoinString string, DataDirectory directory, NodePlan plan, List<String> known, P256Key key) {
         if (!mayVote(string)) {
-            return checked(string, directory, plan, known, key);
+            return checkedAfterRestart(string, directory, plan, known, key);
         }
         holder.releasePorts();
         try {
-            return checked(string, directory, plan, known, key);
+            return checkedAfterRestart(string, directory, plan, known, key);
         } finally {
             holder.rebindPorts();
         }
@@ -116,6 +118,29 @@ public final class NodeJoiner {
 
     private static boolean mayVote(JoinString string) {
         return string.roles().stream().anyMatch(NodeRole::mayVote);
+    }
+
+    /** A master that restarts can fail any of the checks, so they are repeated once it is back. */
+    private Checked checkedAfterRestart(
+            JoinString string, DataDirectory directory, NodePlan plan, List<String> known, P256Key key) {
+        try {
+            return checked(string, directory, plan, known, key);
+        } catch (ProblemException e) {
+            JoinClient client = new JoinClient(string, clock);
+            boolean onlyRemote = known.isEmpty()
+                    && plan.faults(directory.root(), string.roles(), clock.instant())
+                            .isEmpty();
+            if (!onlyRemote || !(e.problem().code().equals(JoinClient.NO_RESPONSE) || client.isRefused())) {
+                throw e;
+            }
+            notes.accept("No master accepts connections. Waiting up to %d s, in case it is restarting."
+                    .formatted(MAX_RESTART.toSeconds()));
+            long begun = clock.nanos();
+            while (client.isRefused() && clock.since(begun).compareTo(MAX_RESTART) < 0) {
+                TaskRunner.pause(Duration.ofSeconds(1));
+            }
+            return checked(string, directory, plan, known, key);
+        }
     }
 
     private Checked checked(

@@ -13,6 +13,7 @@ import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.FreePorts;
 import dev.covey.runtime.task.TaskRunner;
+import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -186,8 +187,10 @@ class JoinPageTest {
             String worker = asked(code, string(NodeRole.WORKER, mute.getLocalPort()));
             assertThat(client.post(worker)).startsWith("202 ").contains("running");
             assertThat(client.post(worker)).startsWith("409 ").contains("join_running");
+            // A closed port would be taken for a master that restarts.
+            Thread.startVirtualThread(() -> dropConnections(mute));
+            Awaitility.await().atMost(SOON).until(() -> state().contains("\"failed\""));
         }
-        Awaitility.await().atMost(SOON).until(() -> state().contains("\"failed\""));
         try (ServerSocket _ = new ServerSocket(NodePorts.at(PORT_BASE).raft())) {
             String _ = client.post(asked(code, string(NodeRole.MASTER, 1)));
             Awaitility.await().atMost(SOON).until(() -> state().startsWith("200 ") && state().contains("(masters)"));
@@ -195,5 +198,15 @@ class JoinPageTest {
         assertThat(state())
                 .contains("No master of the join string answers", "Cannot open port", "\"failed\"")
                 .doesNotContain("(console and API)");
+    }
+
+    private static void dropConnections(ServerSocket server) {
+        try {
+            while (!server.isClosed()) {
+                server.accept().close();
+            }
+        } catch (IOException e) {
+            // The test has closed it.
+        }
     }
 }
