@@ -42,7 +42,7 @@ record GuestFirewall() implements FirewallSource {
                         .toList(),
                 spec.options()
                         .machine()
-                        .filter(machine -> !machine.bridges().isEmpty())
+                        .filter(machine -> !machine.bridgedCards().isEmpty())
                         .isPresent());
     }
 

@@ -39,7 +39,9 @@ public enum ClaimUse {
     NETWORK,
     FLOATING_ADDRESS,
     /** A subnet or a route of a machine. */
-    HOST_NETWORK;
+    HOST_NETWORK,
+    /** The network interface of a virtual machine that should run. */
+    GUEST_INTERFACE;
 
     /** Returns whether both uses can have the same item. The relation is symmetric. */
     public boolean sharesWith(ClaimUse other) {
@@ -63,7 +65,7 @@ public enum ClaimUse {
             case WILDCARD_DOMAIN -> EnumSet.of(WILDCARD_DOMAIN, SUBSCRIPTIONS);
             case FLOATING_ADDRESS -> EnumSet.of(FLOATING_ADDRESS, HOST_NETWORK);
             case RESERVED -> EnumSet.of(HOST_NETWORK);
-            case CONSOLE, SUBSCRIPTIONS, HOP, BALANCER, INSTANCE, PROGRAM, NETWORK, HOST_NETWORK ->
+            case CONSOLE, SUBSCRIPTIONS, HOP, BALANCER, INSTANCE, PROGRAM, NETWORK, HOST_NETWORK, GUEST_INTERFACE ->
                 EnumSet.noneOf(ClaimUse.class);
         };
     }

@@ -23,6 +23,19 @@ public sealed interface ClaimedItem {
         }
     }
 
+    /** The MAC address of a virtual machine in a bridge, in lower case. */
+    record Mac(String address) implements ClaimedItem {
+        @Override
+        public boolean overlaps(ClaimedItem other) {
+            return equals(other);
+        }
+
+        @Override
+        public String toString() {
+            return address;
+        }
+    }
+
     /** An IP address or a range of them. */
     record Addresses(CidrBlock range) implements ClaimedItem {
 

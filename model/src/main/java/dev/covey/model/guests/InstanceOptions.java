@@ -4,9 +4,11 @@ import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
 import dev.covey.model.SinceLevel;
+import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.FileMount;
 import dev.covey.model.guests.storage.VolumeMount;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -89,17 +91,40 @@ public record InstanceOptions(
                 .filter(path -> !path.isEmpty())
                 .toList();
         FieldChecks.require(Set.copyOf(paths).size() == paths.size(), "path", "is already used by another volume.");
+        if (machine.isPresent()) {
+            requireRoomOnBuses(volumes, machine.get().diskBus());
+        }
         sshKey = sshKey.isEmpty() ? "" : KeypairSpec.checked("sshKey", sshKey);
+    }
+
+    private static void requireRoomOnBuses(List<VolumeMount> volumes, DiskBus usual) {
+        for (DiskBus bus : DiskBus.values()) {
+            FieldChecks.require(
+                    volumes.stream()
+                                    .filter(mount -> mount.bus().orElse(usual) == bus)
+                                    .count()
+                            <= bus.maxDisks(),
+                    "volumes",
+                    "can have at most %d disks on the bus %s."
+                            .formatted(bus.maxDisks(), bus.name().toLowerCase(Locale.ROOT)));
+        }
     }
 
     /** Returns the worker's bridges that a virtual machine joins. */
     public List<String> bridges() {
-        return machine.map(MachineSettings::bridges).orElse(List.of());
+        return machine.stream()
+                .flatMap(each -> each.bridgedCards().stream())
+                .map(GuestInterface::bridge)
+                .distinct()
+                .toList();
     }
 
     /** Returns a copy that joins no bridge. */
     public InstanceOptions withoutBridges() {
-        return withMachine(machine.map(old -> new MachineSettings(old.firmware(), old.cpuModel(), List.of())));
+        return withMachine(machine.map(old -> old.withBridges(List.of())
+                .withInterfaces(old.interfaces().stream()
+                        .filter(card -> card.bridge().isEmpty())
+                        .toList())));
     }
 
     /** Returns the id of a virtual machine's root volume. */

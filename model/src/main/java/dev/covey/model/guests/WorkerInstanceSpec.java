@@ -10,6 +10,7 @@ import dev.covey.model.SealedSecret;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.Claimant;
+import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.storage.FileMount;
 import java.util.Comparator;
@@ -217,6 +218,14 @@ public record WorkerInstanceSpec(
         Stream<Claim> own = ports.stream()
                 .map(port ->
                         Claim.Owner.of(self).port(worker, port.onWorker(), use).waiting(!running));
+        if (running && options.machine().isPresent()) {
+            MachineSettings machine = options.machine().get();
+            own = Stream.concat(
+                    own,
+                    machine.bridgedCards().stream()
+                            .map(card -> new ClaimedItem.Mac(card.macFor(machine.identityFor(self.id()))))
+                            .map(mac -> new Claim(mac, worker, ClaimUse.GUEST_INTERFACE, Claim.Owner.of(self), false)));
+        }
         if (options.hostPorts().isEmpty()) {
             return own;
         }

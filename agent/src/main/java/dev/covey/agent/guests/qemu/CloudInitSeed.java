@@ -15,9 +15,11 @@ final class CloudInitSeed {
 
     private CloudInitSeed() {}
 
-    /** Returns a digest of all that the CD says. */
+    /** Returns a digest of all that the CD says; empty if the machine gets none. */
     static String digest(InstanceItem instance) {
-        return Sha256Digests.hex(metadata(instance) + instance.getUserData());
+        return instance.getMachine().getNoCloudInit()
+                ? ""
+                : Sha256Digests.hex(metadata(instance) + instance.getUserData());
     }
 
     /** cloud-init installs keys and runs user data once for each instance id, so it covers both. */

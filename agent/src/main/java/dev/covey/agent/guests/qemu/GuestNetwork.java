@@ -8,14 +8,11 @@ import dev.covey.agent.platform.hoststate.KernelSettings;
 import dev.covey.agent.platform.hoststate.NetworkDevice;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
-import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.PortItem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +20,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Connects one virtual machine to the network on its worker. The machine's first network interface is routed. Its tap
- * device has the same MAC address and the same gateway address on every worker, so a guest notices no change after a
- * migration. A dnsmasq process for this machine serves DHCP and DNS. Additional network interfaces join the worker's
- * bridges.
+ * Connects one virtual machine to the network on its worker. One network interface can be routed. Its tap device has
+ * the same MAC address and the same gateway address on every worker, so a guest notices no change after a migration. A
+ * dnsmasq process for this machine serves DHCP and DNS. The others join the worker's bridges.
  */
 final class GuestNetwork {
 
@@ -49,26 +45,20 @@ final class GuestNetwork {
         this.host = host;
         this.programs = host.programs();
         this.instance = instance;
-        this.tap = tap("");
+        this.tap = BridgeNames.name(host.node(), instance + "/");
         this.dnsmasq = new DnsmasqProcess(programs, Path.of("/run", tap));
         this.table = new NftablesTable(host.state(), "inet " + tap);
         this.proxyArp = host.state().keeper();
     }
 
     /** Returns the name of a network interface's tap device. */
-    String tap(String bridge) {
-        return BridgeNames.name(host.node(), instance + "/" + bridge);
-    }
-
-    /** Returns a network interface's locally administered MAC address, which follows from the instance's id. */
-    String mac(String bridge) {
-        return "02:"
-                + HexFormat.ofDelimiter(":").formatHex(Sha256Digests.sha256(Json.utf8(instance + "/" + bridge)), 0, 5);
+    String tap(VirtualHardware.NetworkCard card) {
+        return BridgeNames.name(host.node(), instance + "/" + card.wanted().key());
     }
 
     /** Creates the tap device of a network interface, owned by a user. */
     synchronized void connect(VirtualHardware.NetworkCard card, GuestAddress address, int user) throws IOException {
-        String name = tap(card.bridge());
+        String name = tap(card);
         if (!card.bridge().isEmpty()
                 && NetworkDevice.find(card.bridge())
                         .filter(found -> Files.isDirectory(found.file("bridge")))
@@ -92,12 +82,17 @@ final class GuestNetwork {
     /** A bridge takes the lowest MAC address of its ports, so a bridged device gets a high one. */
     private TapDevice describe(VirtualHardware.NetworkCard card, NetworkDevice device, GuestAddress address) {
         return card.bridge().isEmpty()
-                ? new TapDevice.Routed(programs, device, address, mac(""))
+                ? new TapDevice.Routed(programs, device, address, card.mac(instance))
                 : new TapDevice.Bridged(
                         programs,
                         device,
                         card.bridge(),
-                        "fe" + mac(card.bridge()).substring(2));
+                        "fe"
+                                + card.wanted()
+                                        .withMac("")
+                                        .macFor(instance + card.wanted().mac())
+                                        .substring(2),
+                        new VlanTagging(programs, device, card.wanted().vlan()));
     }
 
     private NetworkDevice firstDevice() throws IOException {
@@ -117,9 +112,12 @@ final class GuestNetwork {
         GuestAddress address = hardware.boot().address();
         for (VirtualHardware.NetworkCard card : hardware.cards()) {
             // An earlier agent has created it.
-            NetworkDevice.find(tap(card.bridge()))
+            NetworkDevice.find(tap(card))
                     .filter(device -> !cards.containsKey(device.name()))
                     .ifPresent(device -> keeperOf(device.name()).watch(describe(card, device, address)));
+        }
+        if (hardware.routedCard().isEmpty()) {
+            return;
         }
         proxyArp.apply(new KernelSettings(KernelSettings.Setting.proxyArp(firstDevice())));
         List<PortItem> taken = ports.stream()
@@ -133,7 +131,9 @@ final class GuestNetwork {
             PublishedPorts.resetUdpFlows(programs, usable);
             published = Set.copyOf(usable);
         }
-        dnsmasq.serve(host.names().entries(address.network()), dnsmasqOptions(address));
+        dnsmasq.serve(
+                host.names().entries(address.network()),
+                dnsmasqOptions(address, hardware.routedCard().orElseThrow().mac(instance)));
         requireFree(taken);
     }
 
@@ -191,7 +191,7 @@ final class GuestNetwork {
     }
 
     /** The lease never ends, so a guest needs no server that remembers it after a migration. */
-    private List<String> dnsmasqOptions(GuestAddress address) throws IOException {
+    private List<String> dnsmasqOptions(GuestAddress address, String mac) throws IOException {
         return List.of(
                 "--bind-interfaces",
                 "--listen-address=" + serverAddress(),
@@ -201,7 +201,7 @@ final class GuestNetwork {
                 "--quiet-dhcp",
                 "--shared-network=%s,%s".formatted(tap, address.address()),
                 "--dhcp-range=%s,static,%s,infinite".formatted(address.address(), address.netmask()),
-                "--dhcp-host=%s,%s,infinite".formatted(mac(""), address.address()),
+                "--dhcp-host=%s,%s,infinite".formatted(mac, address.address()),
                 "--dhcp-option=option:router," + address.gateway(),
                 "--dhcp-option=option:dns-server," + address.gateway(),
                 "--dhcp-option-force=option:mtu," + address.mtu());

@@ -2,6 +2,8 @@ package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.DescriptorPassing;
+import dev.covey.model.guests.GuestInterface;
+import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
@@ -9,9 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +33,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
     /** Adds every device that the process does not have yet. Can be repeated after a crash. */
     void plug(VirtualHardware hardware, InstanceItem instance) throws IOException {
         Set<String> present = present();
+        List<String> nodes = new BlockJobs(machine, monitor).nodes();
         for (int socket = hardware.boot().cpus(); socket < hardware.cpus(); socket++) {
             if (!present.contains("cpu" + socket)) {
                 String type = monitor.run("query-hotpluggable-cpus")
@@ -72,8 +78,9 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
             }
         }
         for (VolumeItem volume : instance.getVolumesList()) {
-            Optional<VirtualHardware.Disk> disk =
-                    hardware.disk(volume.getId()).filter(each -> !present.contains(each.device()));
+            // A SATA disk is there from the start, and has its data once its placeholder is gone.
+            Optional<VirtualHardware.Disk> disk = hardware.disk(volume.getId())
+                    .filter(each -> !present.contains(each.device()) || nodes.contains(placeholder(each)));
             if (disk.isPresent()) {
                 plug(disk.get(), volume, instance.getSingleton());
             }
@@ -83,7 +90,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 plug(card, hardware.boot().address());
             }
         }
-        if (!present.contains(SEED)) {
+        if (!present.contains(SEED) && !hardware.boot().cloudInit().isEmpty()) {
             plugDrive(SEED, machine.seed(), 1, -1);
         }
         if (!hardware.iso().isEmpty() && !present.contains(ISO)) {
@@ -101,35 +108,84 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
 
     /** A singleton is fenced instead of locked: its lost worker's lock would delay the failover. */
     private void plug(VirtualHardware.Disk disk, VolumeItem volume, boolean singleton) throws IOException {
-        monitor.tryRun("blockdev-del", "node-name", disk.id());
-        machine.addBlockNode(
-                monitor,
-                disk.id(),
-                machine.host().volumes().path(volume),
-                DescriptorPassing.READ_WRITE | (VolumeStore.isShared(volume) ? DescriptorPassing.DIRECT : 0),
-                VolumeStore.isShared(volume) && !singleton);
+        String node = disk.bus() == DiskBus.SATA ? disk.id() + "-file" : disk.id();
+        // If that fails, the disk uses the node already.
+        if (!new BlockJobs(machine, monitor).nodes().contains(node)
+                || monitor.tryRun("blockdev-del", "node-name", node)) {
+            machine.addBlockNode(
+                    monitor,
+                    node,
+                    machine.host().volumes().path(volume),
+                    DescriptorPassing.READ_WRITE | (VolumeStore.isShared(volume) ? DescriptorPassing.DIRECT : 0),
+                    VolumeStore.isShared(volume) && !singleton);
+        }
+        if (disk.bus() == DiskBus.SATA) {
+            monitor.run(
+                    "blockdev-reopen",
+                    "options",
+                    List.of(Map.of("driver", "raw", "node-name", disk.id(), "file", node, "discard", "unmap")));
+        }
         if (!QemuEngine.status(monitor).equals("inmigrate")) {
             machine.bitmaps().beforeWrites(volume); // a migration does that once the data has arrived
         }
-        // The guest finds the disk as /dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_SERIAL.
+        switch (disk.bus()) {
+            // The guest finds the disk as /dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_SERIAL.
+            case SCSI ->
+                addDisk(
+                        disk,
+                        "driver",
+                        "scsi-hd",
+                        "bus",
+                        "scsi.0",
+                        "scsi-id",
+                        0,
+                        "lun",
+                        disk.lun(),
+                        "device_id",
+                        disk.plainSerial());
+            case VIRTIO ->
+                addDisk(
+                        disk,
+                        "driver",
+                        "virtio-blk-pci",
+                        "addr",
+                        Integer.toHexString(disk.port()),
+                        "serial",
+                        disk.plainSerial());
+            case SATA -> monitor.run("blockdev-del", "node-name", placeholder(disk));
+        }
+    }
+
+    private void addDisk(VirtualHardware.Disk disk, Object... properties) throws IOException {
         monitor.run(
                 "device_add",
-                "id",
-                disk.device(),
-                "driver",
-                "scsi-hd",
-                "bus",
-                "scsi.0",
-                "scsi-id",
-                0,
-                "lun",
-                disk.lun(),
-                "drive",
-                disk.id(),
-                "device_id",
-                disk.serial().replaceAll("[^A-Za-z0-9_.-]", "_"),
-                "bootindex",
-                disk.lun() == 0 ? 1 : -1);
+                Stream.concat(
+                                Stream.of("id", disk.device(), "drive", disk.id(), "bootindex", disk.bootIndex()),
+                                Stream.of(properties))
+                        .toArray());
+    }
+
+    /**
+     * Returns QEMU's options for the SATA disks. It cannot add those later, and it cannot open their files itself. So
+     * each starts on an empty node of its size, which {@link #plug} replaces before the guest runs.
+     */
+    static List<String> sataOptions(VirtualHardware hardware) {
+        List<String> options = new ArrayList<>();
+        for (VirtualHardware.Disk disk : hardware.disksOn(DiskBus.SATA)) {
+            if (options.isEmpty()) {
+                options.add("-device ahci,id=sata,addr=7");
+            }
+            options.add(
+                    "-blockdev null-co,node-name=%s,size=%d,read-zeroes=on".formatted(placeholder(disk), disk.bytes()));
+            options.add("-blockdev raw,node-name=%s,file=%s,discard=unmap".formatted(disk.id(), placeholder(disk)));
+            options.add("-device ide-hd,id=%s,bus=sata.%d,drive=%s,serial=%s,bootindex=%d"
+                    .formatted(disk.device(), disk.port(), disk.id(), disk.plainSerial(), disk.bootIndex()));
+        }
+        return options;
+    }
+
+    private static String placeholder(VirtualHardware.Disk disk) {
+        return disk.id() + "-empty";
     }
 
     private void plugDrive(String id, Path medium, int target, int bootIndex) throws IOException {
@@ -153,6 +209,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
 
     private void plug(VirtualHardware.NetworkCard card, GuestAddress address) throws IOException {
         GuestNetwork network = machine.network();
+        GuestInterface.CardModel model = card.wanted().model();
         monitor.tryRun("netdev_del", "id", card.id());
         network.connect(card, address, machine.user());
         monitor.run(
@@ -162,7 +219,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 "id",
                 card.id(),
                 "ifname",
-                network.tap(card.bridge()),
+                network.tap(card),
                 "script",
                 "no",
                 "downscript",
@@ -172,11 +229,13 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 "id",
                 card.id(),
                 "driver",
-                "virtio-net-pci",
+                model == GuestInterface.CardModel.VIRTIO
+                        ? "virtio-net-pci"
+                        : model.name().toLowerCase(Locale.ROOT),
                 "netdev",
                 card.id(),
                 "mac",
-                network.mac(card.bridge()),
+                card.mac(machine.id()),
                 "addr",
                 Integer.toHexString(card.slot()),
                 "romfile",
@@ -187,8 +246,11 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
     VirtualHardware update(InstanceItem instance) throws IOException {
         VirtualHardware hardware = unplug(machine.hardware(), instance);
         hardware = add(hardware, hardware.grownTo(instance), instance);
-        for (String bridge : instance.getMachine().getBridgesList()) {
-            hardware = add(hardware, hardware.withCard(bridge), instance);
+        for (GuestInterface card : VirtualHardware.cardsOf(instance)) {
+            // The routed interface comes and goes only at a restart, with its DHCP server.
+            if (!card.bridge().isEmpty()) {
+                hardware = add(hardware, hardware.withCard(card, instance), instance);
+            }
         }
         for (VolumeItem volume : instance.getVolumesList()) {
             hardware = update(hardware, volume, instance);
@@ -209,16 +271,18 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
             return hardware;
         }
         if (disk.isEmpty()) {
-            return volume.getCreate() || volumes.isOpen(volume)
+            return volume.getCreate()
+                            || volumes.isOpen(volume)
+                            || VirtualHardware.busOf(volume, instance) == DiskBus.SATA
                     ? hardware
-                    : add(hardware, hardware.with(volume), instance);
+                    : add(hardware, hardware.with(volume, instance), instance);
         }
         if (disk.get().bytes() >= volume.getSize()) {
             return hardware;
         }
         monitor.run("block_resize", "node-name", disk.get().id(), "size", volume.getSize());
-        machine.save(hardware.with(volume));
-        return hardware.with(volume);
+        machine.save(hardware.with(volume, instance));
+        return hardware.with(volume, instance);
     }
 
     /** The record is written first, so that the next agent completes what this one began. */
@@ -249,12 +313,12 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
         }
         List<VirtualHardware.NetworkCard> cards = new ArrayList<>();
         for (VirtualHardware.NetworkCard card : before.cards()) {
-            if (card.bridge().isEmpty()
-                    || instance.getMachine().getBridgesList().contains(card.bridge())
+            if (card.isRouted()
+                    || VirtualHardware.cardsOf(instance).contains(card.wanted())
                     || !unplug(card.id(), "netdev_del", "id", card.id())) {
                 cards.add(card);
             } else {
-                machine.network().delete(machine.network().tap(card.bridge()));
+                machine.network().delete(machine.network().tap(card));
             }
         }
         boolean keepsIso = before.iso().isEmpty()

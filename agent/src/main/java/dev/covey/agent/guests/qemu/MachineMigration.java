@@ -38,7 +38,8 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(25);
 
     /** The target takes these from the assignment, so the running machine must match it. */
-    private static final Set<String> MUST_BE_APPLIED = Set.of("volumes", "image", "bridges", "network");
+    private static final Set<String> MUST_BE_APPLIED =
+            Set.of("volumes", "image", "bridges", "interfaces", "uuid", "network");
 
     @Override
     public MigrationOffer offer(InstanceItem instance) throws IOException {
@@ -122,7 +123,7 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
             throw new IOException("The source's machine does not match the instance's settings.");
         }
         for (VolumeItem volume : instance.getVolumesList()) {
-            hardware = hardware.with(volume);
+            hardware = hardware.with(volume, instance);
         }
         downloadIso(instance);
         SecretFile.write(machine.seed(), offer.getSeed().toByteArray());

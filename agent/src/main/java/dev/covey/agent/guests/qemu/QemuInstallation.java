@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -145,11 +144,12 @@ record QemuInstallation(Path program, String version, String accelerator, String
     }
 
     /** Returns QEMU's arguments for a paused machine without disks and network interfaces. */
-    static List<String> arguments(String instance, VirtualHardware.BootSettings boot, boolean incoming) {
+    static List<String> arguments(String instance, VirtualHardware hardware, boolean incoming) {
+        VirtualHardware.BootSettings boot = hardware.boot();
         List<String> words = new ArrayList<>();
         Consumer<String> add = option -> words.addAll(List.of(option.split(" ")));
         add.accept("-nodefaults -no-user-config -S -no-shutdown -name covey-%s -uuid %s"
-                .formatted(instance, UUID.nameUUIDFromBytes(Json.utf8(instance))));
+                .formatted(instance, boot.uuid().orElse(MachineSettings.derivedUuid(instance))));
         add.accept("-sandbox on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny");
         add.accept("-machine %s -accel %s -cpu %s".formatted(boot.machineType(), boot.accelerator(), cpu(boot)));
         add.accept("-smp %d,sockets=%2$d,cores=1,threads=1,maxcpus=%2$d".formatted(boot.cpus(), boot.maxCpus()));
@@ -168,6 +168,7 @@ record QemuInstallation(Path program, String version, String accelerator, String
             add.accept("-drive if=pflash,format=raw,readonly=on,file=" + UEFI_CODE);
             add.accept("-drive if=pflash,format=raw,file=" + QemuMachine.UEFI_VARIABLES);
         }
+        MachineDevices.sataOptions(hardware).forEach(add);
         if (incoming) {
             add.accept("-incoming defer");
         }

@@ -187,9 +187,7 @@ final class QemuMachine {
         List<String> devices =
                 qemu.accelerator().equals("kvm") ? List.of("/dev/net/tun", "/dev/kvm") : List.of("/dev/net/tun");
         Process started = daemon.start(
-                qemu.program(),
-                QemuInstallation.arguments(id, wanted.boot(), incoming),
-                ManagedDaemon.withDevices(devices));
+                qemu.program(), QemuInstallation.arguments(id, wanted, incoming), ManagedDaemon.withDevices(devices));
         process = Optional.of(started.toHandle());
         child = Optional.of(started);
         awaitSockets(started);

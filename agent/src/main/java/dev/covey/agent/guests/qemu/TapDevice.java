@@ -69,9 +69,13 @@ sealed interface TapDevice extends HostResource {
      *
      * @param mac the interface's own address
      */
-    record Bridged(HostPrograms programs, NetworkDevice device, String bridge, String mac) implements TapDevice {
+    record Bridged(HostPrograms programs, NetworkDevice device, String bridge, String mac, VlanTagging tagging)
+            implements TapDevice {
         @Override
-        public Optional<String> difference() {
+        public Optional<String> difference() throws IOException {
+            if (!tagging.isInPlace()) {
+                return Optional.of("had lost its VLAN tag");
+            }
             boolean attached = NetworkDevice.find(bridge)
                     .filter(found -> found.ports().contains(device))
                     .isPresent();
@@ -81,6 +85,16 @@ sealed interface TapDevice extends HostResource {
         @Override
         public String commands() {
             return "link set dev %s address %s master %s up\n".formatted(device.name(), mac, bridge);
+        }
+
+        /** The tagging comes first, so that no untagged frame enters the bridge. */
+        @Override
+        public void apply() throws IOException {
+            if (device.exists()) {
+                tagging.attach();
+            }
+            TapDevice.super.apply();
+            tagging.admitInto(bridge);
         }
 
         @Override

@@ -1,12 +1,18 @@
 package dev.covey.agent.guests.qemu;
 
+import dev.covey.model.DisplayNames;
+import dev.covey.model.OmitsAbsentFields;
+import dev.covey.model.Setting;
 import dev.covey.model.StoredAt;
+import dev.covey.model.guests.GuestInterface;
 import dev.covey.model.guests.MachineSettings;
+import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.MachineItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,21 +34,27 @@ record VirtualHardware(
         BootSettings boot, int cpus, List<Long> dimms, List<Disk> disks, List<NetworkCard> cards, String iso) {
 
     static final int MEMORY_SLOTS = 8;
+
+    /** Of ATA and virtio-blk. */
+    private static final int MAX_SERIAL_LENGTH = 20;
+
     private static final long MEBIBYTE = 1L << 20;
 
     /** Linux brings memory online in blocks of this size. */
     private static final long MEMORY_BLOCK = 128 * MEBIBYTE;
 
     private static final int MIN_CPU_SOCKETS = 16;
-    private static final int FIRST_CARD_SLOT = 0x10;
+    private static final int FIRST_DISK_SLOT = 8;
 
     /**
      * What cannot change until the next start.
      *
      * @param machineType QEMU's versioned name, which later versions keep compatible
      * @param hostCpu the worker's processor, if the model passes it through
-     * @param cloudInit a digest of what the guest was told through cloud-init
+     * @param cloudInit a digest of what the guest was told through cloud-init; empty if it has no such drive
+     * @param uuid absent if it is derived from the instance's id
      */
+    @OmitsAbsentFields
     record BootSettings(
             String machineType,
             String accelerator,
@@ -52,7 +64,8 @@ record VirtualHardware(
             int cpus,
             long memoryBytes,
             GuestAddress address,
-            String cloudInit) {
+            String cloudInit,
+            Optional<String> uuid) {
 
         int maxCpus() {
             return Math.max(cpus, MIN_CPU_SOCKETS);
@@ -65,13 +78,22 @@ record VirtualHardware(
     }
 
     /**
-     * A volume on the SCSI bus.
+     * An attached volume.
      *
      * @param volume its id
      * @param serial by which the guest knows it
      * @param copy the name of its data on this worker
+     * @param lun its number among all disks, and on the SCSI bus
+     * @param port its PCI slot, or its port of the SATA controller
      */
-    record Disk(String volume, String serial, String copy, int lun, long bytes) {
+    record Disk(
+            String volume,
+            String serial,
+            String copy,
+            int lun,
+            long bytes,
+            @Setting(byDefault = "\"scsi\"") DiskBus bus,
+            @Setting(byDefault = "0") int port) {
 
         /** Returns the name of its block node. */
         String id() {
@@ -79,16 +101,46 @@ record VirtualHardware(
         }
 
         String device() {
-            return "scsi-" + id();
+            return bus.name().toLowerCase(Locale.ROOT) + "-" + id();
+        }
+
+        /** Returns its serial number in the characters that QEMU and udev leave alone. */
+        String plainSerial() {
+            String plain = serial.replaceAll("[^A-Za-z0-9_.-]", "_");
+            return bus == DiskBus.SCSI ? plain : DisplayNames.prefix(plain, MAX_SERIAL_LENGTH);
+        }
+
+        int bootIndex() {
+            return lun == 0 ? 1 : -1;
         }
     }
 
     /**
      * A network interface.
      *
-     * @param bridge the worker's bridge that it is in; empty for the routed first interface
+     * @param bridge the worker's bridge that it is in; empty for the routed interface
+     * @param settings absent if it has none but its bridge
+     * @param identity the id from which its MAC address derives; absent for the instance's own
      */
-    record NetworkCard(String bridge, int slot) {
+    @OmitsAbsentFields
+    record NetworkCard(String bridge, int slot, Optional<GuestInterface> settings, Optional<String> identity) {
+
+        NetworkCard {
+            // A migration's source could otherwise name a bridge that is not compared with the assignment.
+            bridge = settings.map(GuestInterface::bridge).orElse(bridge);
+        }
+
+        GuestInterface wanted() {
+            return settings.orElse(GuestInterface.in(bridge));
+        }
+
+        boolean isRouted() {
+            return bridge.isEmpty();
+        }
+
+        String mac(String instance) {
+            return wanted().macFor(identity.orElse(instance));
+        }
 
         /** Returns the id of both its device and its back end. */
         String id() {
@@ -116,21 +168,43 @@ record VirtualHardware(
                 cpusOf(instance),
                 memoryOf(instance),
                 GuestAddress.of(instance),
-                CloudInitSeed.digest(instance));
-        VirtualHardware hardware = new VirtualHardware(
-                boot,
-                boot.cpus(),
-                List.of(),
-                List.of(),
-                List.of(new NetworkCard("", FIRST_CARD_SLOT)),
-                isoOf(instance));
+                CloudInitSeed.digest(instance),
+                uuidOf(instance));
+        VirtualHardware hardware =
+                new VirtualHardware(boot, boot.cpus(), List.of(), List.of(), List.of(), isoOf(instance));
         for (VolumeItem volume : instance.getVolumesList()) {
-            hardware = hardware.with(volume);
+            hardware = hardware.with(volume, instance);
         }
-        for (String bridge : instance.getMachine().getBridgesList()) {
-            hardware = hardware.withCard(bridge);
+        for (GuestInterface card : cardsOf(instance)) {
+            hardware = hardware.withCard(card, instance);
         }
         return hardware;
+    }
+
+    static List<GuestInterface> cardsOf(InstanceItem instance) {
+        List<GuestInterface> interfaces = instance.getMachine().getInterfacesList().stream()
+                .map(item -> new GuestInterface(
+                        item.getBridge(),
+                        item.getMac(),
+                        item.getVlan(),
+                        GuestInterface.CardModel.valueOf(item.getModel()),
+                        item.getSlot()))
+                .toList();
+        return MachineSettings.cards(interfaces, instance.getMachine().getBridgesList());
+    }
+
+    static DiskBus busOf(VolumeItem volume, InstanceItem instance) {
+        String bus = volume.getBus().isEmpty() ? instance.getMachine().getDiskBus() : volume.getBus();
+        return bus.isEmpty() ? DiskBus.SCSI : DiskBus.valueOf(bus);
+    }
+
+    private static Optional<String> uuidOf(InstanceItem instance) {
+        return nonEmpty(instance.getMachine().getUuid())
+                .or(() -> nonEmpty(instance.getMachine().getRestoredFrom()).map(MachineSettings::derivedUuid));
+    }
+
+    private static Optional<String> nonEmpty(String text) {
+        return Optional.of(text).filter(_ -> !text.isEmpty());
     }
 
     static int cpusOf(InstanceItem instance) {
@@ -171,36 +245,53 @@ record VirtualHardware(
     }
 
     /** Returns a copy in which a volume is attached, with its current copy and size. */
-    VirtualHardware with(VolumeItem volume) {
-        int lun = disk(volume.getId())
-                .map(Disk::lun)
+    VirtualHardware with(VolumeItem volume, InstanceItem instance) {
+        Optional<Disk> present = disk(volume.getId());
+        int lun = present.map(Disk::lun)
                 .orElseGet(() -> firstFree(0, disks.stream().map(Disk::lun).toList()));
-        Stream<Disk> others = disks.stream().filter(disk -> disk.lun() != lun);
-        return withDisks(Stream.concat(
-                        others,
-                        Stream.of(
-                                new Disk(volume.getId(), volume.getSerial(), volume.getCopy(), lun, volume.getSize())))
+        DiskBus bus = present.map(Disk::bus).orElse(busOf(volume, instance));
+        int port = present.map(Disk::port)
+                .orElseGet(() -> bus == DiskBus.SCSI
+                        ? 0
+                        : firstFree(
+                                bus == DiskBus.VIRTIO ? FIRST_DISK_SLOT : 0,
+                                disksOn(bus).stream().map(Disk::port).toList()));
+        var disk = new Disk(volume.getId(), volume.getSerial(), volume.getCopy(), lun, volume.getSize(), bus, port);
+        return withDisks(Stream.concat(disks.stream().filter(other -> other.lun() != lun), Stream.of(disk))
                 .sorted(Comparator.comparingInt(Disk::lun))
                 .toList());
+    }
+
+    List<Disk> disksOn(DiskBus bus) {
+        return disks.stream().filter(disk -> disk.bus() == bus).toList();
+    }
+
+    Optional<NetworkCard> routedCard() {
+        return cards.stream().filter(NetworkCard::isRouted).findFirst();
     }
 
     VirtualHardware withDisks(List<Disk> others) {
         return new VirtualHardware(boot, cpus, dimms, others, cards, iso);
     }
 
-    /** Returns a copy that has a network interface in a bridge. */
-    VirtualHardware withCard(String bridge) {
-        if (cards.stream().anyMatch(card -> card.bridge().equals(bridge))) {
-            return this;
-        }
-        return withCards(Stream.concat(
-                        cards.stream(),
-                        Stream.of(new NetworkCard(
-                                bridge,
-                                firstFree(
-                                        FIRST_CARD_SLOT,
-                                        cards.stream().map(NetworkCard::slot).toList()))))
-                .toList());
+    /** Returns a copy that has a network interface, unless another one still has its place or its MAC address. */
+    VirtualHardware withCard(GuestInterface wanted, InstanceItem instance) {
+        List<Integer> taken = Stream.concat(
+                        cards.stream().map(NetworkCard::slot),
+                        cardsOf(instance).stream().map(GuestInterface::slot))
+                .toList();
+        var card = new NetworkCard(
+                wanted.bridge(),
+                wanted.slot() == 0 ? firstFree(GuestInterface.FIRST_SLOT, taken) : wanted.slot(),
+                Optional.of(wanted).filter(_ -> !wanted.equals(GuestInterface.in(wanted.bridge()))),
+                nonEmpty(instance.getMachine().getRestoredFrom()));
+        boolean blocked = cards.stream()
+                .anyMatch(other -> other.wanted().key().equals(wanted.key())
+                        || other.slot() == card.slot()
+                        || other.mac(instance.getId()).equals(card.mac(instance.getId())));
+        return blocked
+                ? this
+                : withCards(Stream.concat(cards.stream(), Stream.of(card)).toList());
     }
 
     VirtualHardware withCards(List<NetworkCard> others) {
@@ -232,12 +323,18 @@ record VirtualHardware(
         same.put("cloudInit", CloudInitSeed.digest(instance).equals(boot.cloudInit()));
         same.put("image", iso.equals(isoOf(instance)));
         same.put(
-                "bridges",
+                machine.getInterfacesCount() > 0 ? "interfaces" : "bridges",
                 cards.stream()
-                        .map(NetworkCard::bridge)
-                        .filter(bridge -> !bridge.isEmpty())
+                        .map(NetworkCard::wanted)
                         .collect(Collectors.toSet())
-                        .equals(Set.copyOf(machine.getBridgesList())));
+                        .equals(Set.copyOf(cardsOf(instance))));
+        same.put("uuid", boot.uuid().equals(uuidOf(instance)));
+        same.put(
+                "diskBus",
+                instance.getVolumesList().stream()
+                        .allMatch(volume -> disk(volume.getId())
+                                .filter(disk -> disk.bus() != busOf(volume, instance))
+                                .isEmpty()));
         same.put(
                 "volumes",
                 disks.stream()

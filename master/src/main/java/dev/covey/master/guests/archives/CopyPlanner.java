@@ -11,6 +11,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -26,6 +27,7 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.HealthCommand;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeMount;
@@ -124,7 +126,25 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
                 .toList();
     }
 
-    Command createInstance(InstanceManifest manifest, boolean running, StoreSealer seals) {
+    /** A virtual machine keeps its UUID and MAC addresses, unless another has them or this is a clone. */
+    private static MachineSettings identified(
+            MachineSettings machine,
+            InstanceManifest manifest,
+            boolean clone,
+            String id,
+            CommandContext context,
+            TransactionBuilder builder) {
+        builder.expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE));
+        if (clone || manifest.twinIn(context.resources()).isPresent()) {
+            return machine.withNewIdentity(id);
+        }
+        return FeatureLevel.isKnownToReach(context.resources().view(), 2)
+                ? machine.withRestoredFrom(
+                        machine.identityFor(manifest.instance().orElse("")))
+                : machine;
+    }
+
+    Command createInstance(InstanceManifest manifest, boolean clone, boolean running, StoreSealer seals) {
         return new Step(GuestKinds.INSTANCE, "create", context -> {
             Resources resources = context.resources();
             TransactionBuilder builder = context.newTransaction();
@@ -135,7 +155,7 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
             for (InstanceManifest.Disk disk : manifest.disks()) {
                 var volume = resources.require(GuestKinds.VOLUME, volumes.get(mounts.size()));
                 builder.update(volume, volume.spec().filledBy("").attachedTo(meta.id()));
-                mounts.add(new VolumeMount(volume.id(), disk.path(), disk.serial(), false));
+                mounts.add(new VolumeMount(volume.id(), disk.path(), disk.serial(), false, disk.bus()));
             }
             Map<String, Optional<String>> variables = new HashMap<>();
             manifest.environment().forEach((name, value) -> variables.put(name, Optional.of(value)));
@@ -155,7 +175,12 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
                     manifest.kind(),
                     Optional.empty(),
                     setting(resources, manifest.access(), meta.id(), builder),
-                    manifest.options().withVolumes(mounts).withFiles(List.of()));
+                    manifest.options()
+                            .withMachine(manifest.options()
+                                    .machine()
+                                    .map(machine -> identified(machine, manifest, clone, meta.id(), context, builder)))
+                            .withVolumes(mounts)
+                            .withFiles(List.of()));
             return CommandPlan.of(builder.create(meta, spec), key, "name " + target.name());
         });
     }

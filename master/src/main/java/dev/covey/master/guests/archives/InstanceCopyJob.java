@@ -181,6 +181,11 @@ public record InstanceCopyJob(
             job.log("It does not start, because port %s is taken.".formatted(taken.getFirst())
                     + " Choose another with 'covey instance update --port'.");
         }
+        manifest.twinIn(resources)
+                .filter(_ -> !job.spec().type().equals(CLONE))
+                .ifPresent(twin ->
+                        job.log("It gets a new UUID and new MAC addresses, because instance '%s' has the old ones."
+                                .formatted(twin.name())));
         // An operator may upload any archive, but may not add a bridge.
         boolean unbridged = job.spec().type().equals(IMPORT)
                 && !manifest.options().bridges().isEmpty();
@@ -191,7 +196,11 @@ public record InstanceCopyJob(
                 .run(
                         job,
                         "instance",
-                        planner.createInstance(unbridged ? usable.withoutBridges() : usable, running, seals));
+                        planner.createInstance(
+                                unbridged ? usable.withoutBridges() : usable,
+                                job.spec().type().equals(CLONE),
+                                running,
+                                seals));
     }
 
     private static void noteMissing(JobContext job, Type<?, ?> type, String name) {

@@ -9,6 +9,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Resource;
 import dev.covey.model.StoredAt;
 import dev.covey.model.Type;
@@ -22,6 +23,7 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.SecretBinding;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -40,7 +43,9 @@ import java.util.stream.Collectors;
  *
  * @param format rises when older versions can no longer read an archive
  * @param options with the instance's size and without its volumes
+ * @param instance id of the original, from which a virtual machine's addresses derive; absent in archives of 0.1.0
  */
+@OmitsAbsentFields
 @Copyable
 @StoredAt("file/archive-manifest")
 public record InstanceManifest(
@@ -52,7 +57,8 @@ public record InstanceManifest(
         InstanceClass kind,
         Access access,
         InstanceOptions options,
-        List<Disk> disks)
+        List<Disk> disks,
+        Optional<String> instance)
         implements InstanceManifestBuilder.With {
     private static final int FORMAT = 1;
 
@@ -76,8 +82,10 @@ public record InstanceManifest(
      * @param path as in {@link VolumeMount}
      * @param pool its name; empty for the default pool
      * @param serial by which a virtual machine knows it, and must find it in a copy
+     * @param bus as in {@link VolumeMount}
      */
-    public record Disk(String name, String path, long bytes, String pool, String serial) {}
+    @OmitsAbsentFields
+    public record Disk(String name, String path, long bytes, String pool, String serial, Optional<DiskBus> bus) {}
 
     public InstanceManifest {
         FieldChecks.that(format == FORMAT, "the archive's format", "1", format);
@@ -90,6 +98,18 @@ public record InstanceManifest(
                         && (disks.isEmpty() || kind != InstanceClass.REPLICA),
                 "the archive's manifest",
                 "describes neither a container nor a virtual machine.");
+    }
+
+    /** Returns an instance that has the UUID or a MAC address of this virtual machine. */
+    Optional<Resource<WorkerInstanceSpec, InstanceStatus>> twinIn(Resources resources) {
+        Set<String> own = options.machine().stream()
+                .flatMap(machine -> machine.identifiersFor(instance.orElse("")))
+                .collect(Collectors.toSet());
+        return resources.stream(GuestKinds.WORKER_INSTANCE)
+                .filter(other -> other.spec().options().machine().stream()
+                        .flatMap(machine -> machine.identifiersFor(other.id()))
+                        .anyMatch(own::contains))
+                .findFirst();
     }
 
     InstanceManifest withoutBridges() {
@@ -152,7 +172,8 @@ public record InstanceManifest(
                     mount.path(),
                     volume.spec().bytes(),
                     nameOf(resources, GuestKinds.POOL, volume.spec().pool()),
-                    mount.serialOr(volume.name())));
+                    mount.serialOr(volume.name()),
+                    mount.bus()));
         }
         source.setManifest(Json.text(of(resources, instance, disks, seals)));
         return new ArchiveTransfer.End(
@@ -191,7 +212,8 @@ public record InstanceManifest(
                         .hostPorts(List.of())
                         .files(List.of())
                         .build(),
-                disks);
+                disks,
+                Optional.of(instance.id()));
     }
 
     private static String nameOf(Resources resources, Type<?, ?> type, String id) {

@@ -41,7 +41,7 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
         InstanceSpec spec = switch (old.spec()) {
             case WorkerInstanceSpec onWorker -> {
                 InstanceEditor.requireAdminForBridges(
-                        settings, onWorker.options().bridges(), context.actor());
+                        settings, onWorker.options().machine(), context.actor());
                 yield changed(context.resources(), old.narrowedTo(onWorker), builder);
             }
             case CloudServerSpec server when settings.equals(before) -> server;

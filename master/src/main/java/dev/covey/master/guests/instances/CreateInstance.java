@@ -21,12 +21,13 @@ import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Creates a standalone instance, which is then scheduled on a worker. Its image decides whether it is a container or a
- * virtual machine, and a virtual machine gets a root volume.
+ * virtual machine, and a virtual machine gets a root volume unless an existing one is named.
  */
 record CreateInstance(InstanceSettings settings, StoreSealer seals) {
 
@@ -36,10 +37,30 @@ record CreateInstance(InstanceSettings settings, StoreSealer seals) {
     WorkerInstanceSpec spec(SettingsWrite write) {
         CommandContext context = write.change().context();
         Resources resources = context.resources();
-        InstanceEditor.requireAdminForBridges(settings, List.of(), context.actor());
-
-        Resource<ImageSpec, NoStatus> image = ImageChecks.requireComplete(resources, settings.image());
-        boolean machine = image.spec().layout().isMachine();
+        InstanceEditor.requireAdminForBridges(settings, Optional.empty(), context.actor());
+        List<InstanceSettings.MountRequest> mounts = settings.disks().volumes().orElse(List.of()).stream()
+                .sorted(Comparator.comparing(mount -> !mount.isRoot()))
+                .toList();
+        // Without an image, a specification must name its root disk from the start.
+        List<VolumeMount> root = mounts.stream()
+                .filter(InstanceSettings.MountRequest::isRoot)
+                .map(mount -> new VolumeMount(
+                        resources.find(GuestKinds.VOLUME, mount.volume()).id(), VolumeMount.ROOT))
+                .toList();
+        boolean hasRoot = !root.isEmpty();
+        FieldChecks.require(
+                hasRoot || !settings.image().isEmpty(),
+                "image",
+                "is required, unless a volume is the root disk, as in --volume VOLUME:/.");
+        Optional<Resource<ImageSpec, NoStatus>> image = Optional.of(settings.image())
+                .filter(name -> !name.isEmpty())
+                .map(name -> ImageChecks.requireComplete(resources, name));
+        Optional<ImageSpec.Layout> layout = image.map(each -> each.spec().layout());
+        FieldChecks.require(
+                !hasRoot || layout.filter(each -> each != ImageSpec.Layout.ISO).isEmpty(),
+                "path",
+                "can be / only for the root disk of a virtual machine, which then needs no image but an ISO.");
+        boolean machine = layout.map(ImageSpec.Layout::isMachine).orElse(true);
         FieldChecks.require(
                 settings.disks().vm().orElse(machine) == machine,
                 "image",
@@ -47,18 +68,29 @@ record CreateInstance(InstanceSettings settings, StoreSealer seals) {
         ResourceMeta meta = write.meta();
         TransactionBuilder builder = write.builder();
         WorkerInstanceSpec spec = new InstanceEditor(resources, write.change().key(), settings, seals)
-                .apply(InstanceEditor.defaults(resources, image, placement(resources, builder)), builder);
-        if (machine && spec.kind() != InstanceClass.REPLICA) {
-            spec = withRootVolume(context, meta, spec, image, builder);
+                .apply(
+                        InstanceEditor.defaults(
+                                resources,
+                                image.map(Resource::id).orElse(""),
+                                machine,
+                                root,
+                                placement(resources, builder)),
+                        builder);
+        if (hasRoot) {
+            String taken = "cannot be set, because the root disk is an existing volume.";
+            FieldChecks.require(settings.disks().pool().isEmpty(), "pool", taken);
+            FieldChecks.require(settings.size().diskBytes().isEmpty(), "diskBytes", taken);
+        } else if (machine && spec.kind() != InstanceClass.REPLICA) {
+            spec = withRootVolume(context, meta, spec, image.orElseThrow(), builder);
         } else {
             FieldChecks.require(
                     settings.disks().pool().isEmpty(), "pool", "cannot be set for an instance without a root volume.");
             FieldChecks.require(
-                    image.spec().layout() != ImageSpec.Layout.ISO,
+                    !layout.equals(Optional.of(ImageSpec.Layout.ISO)),
                     "class",
                     "must be keep or singleton to install from an ISO.");
         }
-        for (InstanceSettings.MountRequest mount : settings.disks().volumes().orElse(List.of())) {
+        for (InstanceSettings.MountRequest mount : mounts) {
             spec = VolumeAttachments.attach(resources, meta.id(), spec, mount, builder);
         }
         return spec;

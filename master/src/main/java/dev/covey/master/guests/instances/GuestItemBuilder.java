@@ -26,6 +26,7 @@ import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.guests.SecretBinding;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.FileMount;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.VolumeMount;
@@ -36,6 +37,7 @@ import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.FilesItem;
 import dev.covey.wire.v1.HealthItem;
 import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.InterfaceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.MachineItem;
 import dev.covey.wire.v1.MigrationItem;
@@ -228,6 +230,22 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setUefi(machine.firmware() == MachineSettings.Firmware.UEFI)
                 .setCpuModel(machine.cpuModel())
                 .addAllBridges(machine.bridges())
+                .addAllInterfaces(machine.interfaces().stream()
+                        .map(card -> InterfaceItem.newBuilder()
+                                .setBridge(card.bridge())
+                                .setMac(card.mac())
+                                .setVlan(card.vlan())
+                                .setModel(card.model().name())
+                                .setSlot(card.slot())
+                                .build())
+                        .toList())
+                .setDiskBus(
+                        machine.diskBus() == DiskBus.SCSI
+                                ? ""
+                                : machine.diskBus().name())
+                .setUuid(machine.uuid())
+                .setNoCloudInit(machine.noCloudInit())
+                .setRestoredFrom(machine.restoredFrom())
                 .build();
     }
 
@@ -251,7 +269,10 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
             InstanceItem.Builder item, WorkerInstanceSpec spec, String node, Optional<InstanceMigration> migration) {
         for (VolumeMount mount : spec.options().volumes()) {
             PlacedVolume volume = PlacedVolume.find(resources, mount.volume());
-            VolumeItem.Builder disk = item(volume).setPath(mount.path()).setSerial(mount.serialOr(volume.name()));
+            VolumeItem.Builder disk = item(volume)
+                    .setPath(mount.path())
+                    .setSerial(mount.serialOr(volume.name()))
+                    .setBus(mount.bus().map(DiskBus::name).orElse(""));
             if (!volume.location().node().equals(node)) {
                 Optional<String> copy =
                         migration.map(active -> active.copiesOn(node).get(volume.id()));

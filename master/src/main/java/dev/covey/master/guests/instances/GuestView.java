@@ -4,8 +4,10 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestInterface;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
@@ -25,6 +27,7 @@ import java.util.Optional;
  * @param diskBytes The size of a virtual machine's root disk, or what a container may write; 0: no limit.
  * @param shutdownSeconds How long it may take to shut down; 0: the default.
  * @param machine Absent for containers and for members of elastic clusters.
+ * @param identity What the guest sees of these settings; absent without them.
  * @param migration Id of the operation that is migrating it; empty for none.
  * @param disposableDisk Whether a singleton may fail over without the data that is outside its volumes.
  * @param protect Whether Covey keeps all of its volumes replicated.
@@ -42,6 +45,7 @@ public record GuestView(
         int bootDelaySeconds,
         String sshKey,
         Optional<MachineSettings> machine,
+        @OmittedIfEmpty Optional<MachineIdentityView> identity,
         List<MountView> volumes,
         String migration,
         boolean disposableDisk,
@@ -67,6 +71,21 @@ public record GuestView(
                     .distinct()
                     .sorted(Comparator.comparing(GuestSnapshotView::at))
                     .toList();
+        }
+    }
+
+    /**
+     * What identifies a virtual machine, including what Covey has derived.
+     *
+     * @param cards All of its network interfaces, with their MAC addresses.
+     */
+    public record MachineIdentityView(String smbiosUuid, List<GuestInterface> cards) {
+        static MachineIdentityView of(MachineSettings machine, String id) {
+            return new MachineIdentityView(
+                    machine.uuidFor(id),
+                    machine.cards().stream()
+                            .map(card -> card.withMac(card.macFor(machine.identityFor(id))))
+                            .toList());
         }
     }
 
@@ -117,6 +136,7 @@ public record GuestView(
                 options.bootDelaySeconds(),
                 options.sshKey(),
                 options.machine(),
+                options.machine().map(machine -> MachineIdentityView.of(machine, id)),
                 volumes,
                 InstanceMigration.active(resources.view(), id)
                         .map(InstanceMigration::operation)

@@ -16,6 +16,7 @@ import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.guests.ContainerPrivileges;
 import dev.covey.model.guests.FlavorSpec;
+import dev.covey.model.guests.GuestInterface;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceOptions;
@@ -23,7 +24,9 @@ import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -43,8 +46,11 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
 
     /** Returns the specification that a new instance starts from. */
     static WorkerInstanceSpec defaults(
-            Resources resources, Resource<ImageSpec, NoStatus> image, InstanceSpec.Placement placement) {
-        boolean machine = image.spec().layout().isMachine();
+            Resources resources,
+            String image,
+            boolean machine,
+            List<VolumeMount> volumes,
+            InstanceSpec.Placement placement) {
         Optional<MachineSettings> hardware = Optional.of(machine)
                 .filter(yes -> yes)
                 .map(_ -> new MachineSettings(MachineSettings.Firmware.BIOS, commonCpuModel(resources), List.of()));
@@ -54,7 +60,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 0,
                 0,
                 0,
-                List.of(),
+                volumes,
                 "",
                 hardware,
                 List.of(),
@@ -62,7 +68,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 false,
                 List.of());
         return new WorkerInstanceSpec(
-                image.id(),
+                image,
                 "",
                 true,
                 List.of(),
@@ -75,9 +81,15 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 options);
     }
 
-    /** A card in a worker's bridge bypasses every filter, so only an administrator adds one. */
-    static void requireAdminForBridges(InstanceSettings settings, List<String> present, CommandActor actor) {
-        if (!present.containsAll(settings.hardware().bridges().orElse(List.of()))) {
+    /** A card in a worker's bridge bypasses every filter, so only an administrator adds or changes one. */
+    static void requireAdminForBridges(InstanceSettings settings, Optional<MachineSettings> old, CommandActor actor) {
+        List<GuestInterface> present = old.map(MachineSettings::cards).orElse(List.of());
+        var hardware = settings.hardware();
+        if (MachineSettings.cards(
+                        hardware.interfaces().orElse(List.of()),
+                        hardware.bridges().orElse(List.of()))
+                .stream()
+                .anyMatch(card -> !card.bridge().isEmpty() && !present.contains(card))) {
             actor.require(AccessRole.ADMIN);
         }
     }
@@ -119,12 +131,33 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                     size.memoryBytes() >= MIN_MACHINE_MEMORY,
                     "memoryBytes",
                     "must be at least 64 MiB for a virtual machine.");
+            checkDevices(next, next.options().machine().get());
         }
         FieldChecks.require(
                 next.kind() != InstanceClass.REPLICA || next.options().volumes().isEmpty(),
                 "class",
                 "must be keep or singleton, because only one instance may open a volume.");
         return next;
+    }
+
+    /** Refuses the settings that would have no effect without a device. */
+    private static void checkDevices(WorkerInstanceSpec spec, MachineSettings machine) {
+        if (machine.cards().equals(machine.bridgedCards())) {
+            String routed = "needs the routed interface. Add one without a bridge, as with --interface routed.";
+            FieldChecks.require(spec.ports().isEmpty(), "ports", routed);
+            FieldChecks.require(spec.setting().network().isEmpty(), "backendNetwork", routed);
+        }
+        FieldChecks.require(
+                !machine.noCloudInit()
+                        || (spec.options().sshKey().isEmpty()
+                                && spec.setting().keypair().isEmpty()
+                                && spec.setting().userData().isEmpty()),
+                "noCloudInit",
+                "cannot be combined with an SSH key, a keypair or user data, which cloud-init installs.");
+        FieldChecks.require(
+                spec.kind() != InstanceClass.REPLICA || machine.diskBus() != DiskBus.SATA,
+                "diskBus",
+                "cannot be sata for an instance of class replica.");
     }
 
     private void refuseForeignSettings(WorkerInstanceSpec old) {
@@ -149,13 +182,10 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
         if (shutdownSeconds != old.options().shutdownSeconds()) {
             FieldChecks.range("shutdownSeconds", shutdownSeconds, 0, MAX_CONTAINER_SHUTDOWN_SECONDS);
         }
-        var hardware = settings.hardware();
         FieldChecks.require(
-                hardware.firmware().isEmpty()
-                        && hardware.cpuModel().isEmpty()
-                        && hardware.bridges().isEmpty(),
+                settings.hardware().equals(InstanceSettings.VirtualHardware.of(Optional.empty())),
                 "image",
-                "is a container image. Firmware, CPU model and bridges apply only to virtual machines.");
+                "is a container image. Firmware, CPU model, bridges and other hardware apply only to virtual machines.");
     }
 
     private String image(WorkerInstanceSpec old, String name) {
@@ -179,7 +209,6 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
 
     private InstanceOptions options(InstanceOptions old, Optional<FlavorSpec> size) {
         var lifecycle = settings.lifecycle();
-        var hardware = settings.hardware();
         return new InstanceOptions(
                 size,
                 lifecycle
@@ -190,11 +219,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 lifecycle.bootDelaySeconds(),
                 old.volumes(),
                 settings.sshKey().strip(),
-                old.machine()
-                        .map(_ -> new MachineSettings(
-                                hardware.firmware().orElse(MachineSettings.Firmware.BIOS),
-                                hardware.cpuModel().orElseGet(() -> commonCpuModel(resources)),
-                                hardware.bridges().orElse(List.of()))),
+                old.machine().map(machine -> settings.hardware().appliedTo(machine, () -> commonCpuModel(resources))),
                 old.hostPorts(),
                 settings.disposableDisk(),
                 settings.protect(),

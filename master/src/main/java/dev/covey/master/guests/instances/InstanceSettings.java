@@ -6,21 +6,26 @@ import dev.covey.model.FlattenedFields;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.nodes.NodeSpec;
+import dev.covey.model.guests.GuestInterface;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.DiskBus;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What users set of a standalone instance.
  *
  * @param image Its image. A disk image or an ISO makes a virtual machine. For a virtual machine, an empty value ejects
- *     an ISO or releases the image that it came from.
+ *     an ISO or releases the image that it came from. A new instance needs one, unless a volume with the path / is its
+ *     root disk.
  * @param running Whether it should run.
  * @param ports The ports to publish on its worker.
  * @param instanceClass What happens to it when its worker is lost.
@@ -31,7 +36,7 @@ import java.util.Optional;
  * @param sshKey A public key that can log in, as a line of authorized_keys; empty for none.
  */
 public record InstanceSettings(
-        @Setting(label = "IMAGE", optionHelp = "An update replaces a container's own disk.")
+        @Setting(byDefault = "\"\"", label = "IMAGE", optionHelp = "An update replaces a container's own disk.")
         String image,
 
         @FlattenedFields InstanceSize size,
@@ -133,6 +138,12 @@ public record InstanceSettings(
      * @param firmware How a virtual machine boots.
      * @param cpuModel Processor of a virtual machine. Default: the best that all workers have.
      * @param bridges Linux bridges of the worker; a virtual machine gets a network interface in each.
+     * @param interfaces The network interfaces of a virtual machine, instead of the routed one. Those of bridges come
+     *     after them.
+     * @param diskBus How a virtual machine sees its disks. Use sata for a system without virtio drivers.
+     * @param uuid The SMBIOS UUID of a virtual machine. Default: derived from the instance's id.
+     * @param noCloudInit Whether a virtual machine gets no cloud-init drive, so that it keeps its host name, keys and
+     *     network settings.
      */
     public record VirtualHardware(
             @Setting(label = "bios|uefi", optionHelp = "Defaults to bios.")
@@ -142,7 +153,40 @@ public record InstanceSettings(
             Optional<String> cpuModel,
 
             @Setting(option = "--bridge", label = "BRIDGE", optionHelp = "Replaces all; '' for none.")
-            Optional<List<String>> bridges) {}
+            Optional<List<String>> bridges,
+
+            @Setting(option = Setting.NO_OPTION) Optional<List<GuestInterface>> interfaces,
+
+            @Setting(label = "scsi|virtio|sata", optionHelp = "Defaults to scsi.")
+            Optional<DiskBus> diskBus,
+
+            @Setting(label = "UUID") Optional<String> uuid,
+            @Setting(option = "--skip-cloud-init") Optional<Boolean> noCloudInit) {
+
+        /** Returns the hardware with these settings. What they leave out has its default. */
+        MachineSettings appliedTo(MachineSettings old, Supplier<String> usualCpuModel) {
+            return new MachineSettings(
+                    firmware.orElse(MachineSettings.Firmware.BIOS),
+                    cpuModel.orElseGet(usualCpuModel),
+                    bridges.orElse(List.of()),
+                    interfaces.orElse(List.of()),
+                    diskBus.orElse(DiskBus.SCSI),
+                    uuid.orElse(""),
+                    noCloudInit.orElse(false),
+                    old.restoredFrom());
+        }
+
+        static VirtualHardware of(Optional<MachineSettings> machine) {
+            return new VirtualHardware(
+                    machine.map(MachineSettings::firmware),
+                    machine.map(MachineSettings::cpuModel),
+                    machine.map(MachineSettings::bridges),
+                    machine.map(MachineSettings::interfaces),
+                    machine.map(MachineSettings::diskBus),
+                    machine.map(MachineSettings::uuid),
+                    machine.map(MachineSettings::noCloudInit));
+        }
+    }
     /**
      * Which workers may run an instance.
      *
@@ -205,17 +249,34 @@ public record InstanceSettings(
      * An existing volume to attach.
      *
      * @param volume Name or id of the volume.
-     * @param path The mount point in a container.
+     * @param path The mount point in a container, or / for the root disk of a new virtual machine.
      * @param readOnly Whether the container can only read it.
+     * @param bus How a virtual machine sees it. Default: as its other disks.
+     * @param serial The serial number by which a virtual machine knows it. Default: the volume's name.
      */
-    public record MountRequest(String volume, Optional<String> path, Optional<Boolean> readOnly) {}
+    public record MountRequest(
+            String volume,
+            Optional<String> path,
+            Optional<Boolean> readOnly,
+            Optional<DiskBus> bus,
+            Optional<String> serial) {
+
+        /** Creates a request without settings for a virtual machine. */
+        public MountRequest(String volume, Optional<String> path, Optional<Boolean> readOnly) {
+            this(volume, path, readOnly, Optional.empty(), Optional.empty());
+        }
+
+        boolean isRoot() {
+            return path.equals(Optional.of(VolumeMount.ROOT));
+        }
+    }
 
     /** Returns the settings of an instance on a worker or in a cloud. */
     static InstanceSettings of(InstanceSpec spec) {
         InstanceOptions options =
                 spec.onWorker().map(WorkerInstanceSpec::options).orElse(InstanceOptions.DEFAULT);
         var where = spec.onWorker().map(WorkerInstanceSpec::placement).orElse(InstanceSpec.Placement.NONE);
-        Optional<MachineSettings> machine = options.machine();
+
         return new InstanceSettings(
                 spec.image(),
                 new InstanceSize(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
@@ -231,10 +292,7 @@ public record InstanceSettings(
                         options.shutdownSeconds(),
                         options.bootOrder(),
                         options.bootDelaySeconds()),
-                new VirtualHardware(
-                        machine.map(MachineSettings::firmware),
-                        machine.map(MachineSettings::cpuModel),
-                        machine.map(MachineSettings::bridges)),
+                VirtualHardware.of(options.machine()),
                 new PlacementInput(where.node(), where.zone(), where.apart(), where.together(), where.prefer()),
                 new InitialDisks(Optional.empty(), Optional.empty(), Optional.empty()));
     }

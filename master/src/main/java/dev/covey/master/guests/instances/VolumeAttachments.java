@@ -19,6 +19,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -101,7 +102,10 @@ public final class VolumeAttachments {
                 || (volume.isShared() && isInOperation(resources, volume))) {
             throw CommandPreconditions.conflict(
                     "volume_incomplete",
-                    "Volume '%s' is being written or deleted. See 'covey operations'.".formatted(volume.name()));
+                    (volume.spec().isUploading()
+                                    ? "The upload to volume '%s' is not finished. Repeat its command."
+                                    : "Volume '%s' is being written or deleted. See 'covey operations'.")
+                            .formatted(volume.name()));
         }
         if (instance.kind() == InstanceClass.REPLICA) {
             throw CommandPreconditions.conflict(
@@ -111,9 +115,17 @@ public final class VolumeAttachments {
         }
         if (instance.options().machine().isPresent()) {
             FieldChecks.require(
-                    path.isEmpty(), "path", "cannot be set, because a virtual machine mounts its disks itself.");
+                    path.isEmpty()
+                            || (request.isRoot()
+                                    && instance.options().rootVolume().equals(Optional.of(volume.id()))),
+                    "path",
+                    "cannot be set, because a virtual machine mounts its disks itself.");
             FieldChecks.require(!readOnly, "readOnly", "cannot be set for a virtual machine.");
         } else {
+            FieldChecks.require(
+                    request.bus().isEmpty() && request.serial().isEmpty(),
+                    "volumes",
+                    "can have a bus or a serial number only in a virtual machine.");
             FieldChecks.require(
                     path.length() > 1,
                     "path",
@@ -124,6 +136,7 @@ public final class VolumeAttachments {
                     "must have at least 300 MiB for a container's file system.");
         }
         List<VolumeMount> mounts = new ArrayList<>(instance.options().volumes());
+        mounts.removeIf(mount -> mount.isRoot() && request.isRoot());
         FieldChecks.require(
                 mounts.stream().noneMatch(mount -> mount.volume().equals(volume.id())),
                 "volumes",
@@ -131,7 +144,13 @@ public final class VolumeAttachments {
         // The disk of a restored instance has kept the serial number of its original.
         boolean ambiguous = volume.name().equals("root")
                 || mounts.stream().anyMatch(mount -> mount.serial().equals(volume.name()));
-        mounts.add(new VolumeMount(volume.id(), path, ambiguous ? volume.id() : "", readOnly));
+        String serial = request.serial().orElse(ambiguous && !request.isRoot() ? volume.id() : "");
+        FieldChecks.require(
+                serial.isEmpty()
+                        || mounts.stream().noneMatch(mount -> mount.serial().equals(serial)),
+                "serial",
+                "is that of another disk.");
+        mounts.add(new VolumeMount(volume.id(), path, serial, readOnly, request.bus()));
         return instance.with(instance.options().withVolumes(mounts));
     }
 

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.scheduler;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.model.guests.GuestInterface;
 import dev.covey.model.guests.MachineSettings;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,6 +43,11 @@ public record HostRequirements(boolean machine, Optional<MachineSettings> hardwa
         if (wanted.firmware() == MachineSettings.Firmware.UEFI && !offered.uefi()) {
             return UnschedulableReason.FIRMWARE;
         }
-        return offered.bridges().containsAll(wanted.bridges()) ? null : UnschedulableReason.BRIDGE;
+        return offered.bridges()
+                        .containsAll(wanted.bridgedCards().stream()
+                                .map(GuestInterface::bridge)
+                                .toList())
+                ? null
+                : UnschedulableReason.BRIDGE;
     }
 }

@@ -13,6 +13,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
@@ -31,8 +32,10 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
      * @param instance Name or id of the instance.
      * @param path The mount point in a container.
      * @param readOnly Whether the container can only read it.
+     * @param bus How a virtual machine sees it. Default: as its other disks.
      */
-    public record AttachVolumeRequest(String instance, Optional<String> path, Optional<Boolean> readOnly) {}
+    public record AttachVolumeRequest(
+            String instance, Optional<String> path, Optional<Boolean> readOnly, Optional<DiskBus> bus) {}
 
     @Override
     public Kind kind() {
@@ -67,7 +70,8 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
                         resources,
                         instance.id(),
                         instance.spec(),
-                        new InstanceSettings.MountRequest(found.id(), request.path(), request.readOnly()),
+                        new InstanceSettings.MountRequest(
+                                found.id(), request.path(), request.readOnly(), request.bus(), Optional.empty()),
                         builder));
         String row = instance.key().statusRow();
         builder.expect(row, resources.view().get(row).map(StoreRow::modRevision).orElse(0L));

@@ -160,6 +160,11 @@ public final class ClaimGuard {
                         new Problem.Conflict(
                                 "address_in_use",
                                 "The address %s is in use by %s. Choose another.".formatted(address, owner));
+                    case ClaimedItem.Mac mac ->
+                        new Problem.Conflict(
+                                "mac_in_use",
+                                "The MAC address %s is in use by %s. Stop that first, or choose another address."
+                                        .formatted(mac, owner));
                     case ClaimedItem.HostName name ->
                         new Problem.Conflict(
                                 "host_taken", "The host name '%s' is in use by %s.".formatted(name, owner));

@@ -2,7 +2,10 @@ package dev.covey.model.guests.storage;
 
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
+import java.util.Optional;
 
 /**
  * A volume that is attached to an instance.
@@ -11,12 +14,15 @@ import dev.covey.model.Setting;
  * @param path the mount point in a container; for a virtual machine {@link #ROOT} or empty
  * @param serial by which a virtual machine knows the disk, if that is not the volume's name
  * @param readOnly whether a container can only read it
+ * @param bus of a virtual machine's disk, if that is not the machine's usual one
  */
+@OmitsAbsentFields
 public record VolumeMount(
         String volume,
         String path,
         String serial,
-        @Setting(byDefault = "false") boolean readOnly) {
+        @Setting(byDefault = "false") boolean readOnly,
+        @SinceLevel(2) Optional<DiskBus> bus) {
 
     /** The path of a virtual machine's root disk. */
     public static final String ROOT = "/";
@@ -41,15 +47,15 @@ public record VolumeMount(
 
     /** Creates a mount whose disk is known by the volume's name. */
     public VolumeMount(String volume, String path) {
-        this(volume, path, "", false);
+        this(volume, path, "", false, Optional.empty());
     }
 
     /** Returns by which serial number a virtual machine knows the disk, for example in its fstab. */
     public String serialOr(String volumeName) {
-        if (isRoot()) {
-            return "root";
+        if (!serial.isEmpty()) {
+            return serial;
         }
-        return serial.isEmpty() ? volumeName : serial;
+        return isRoot() ? "root" : volumeName;
     }
 
     /** Returns whether this is the disk that a virtual machine boots from. */

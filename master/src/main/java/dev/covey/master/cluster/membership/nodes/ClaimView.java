@@ -28,7 +28,7 @@ record ClaimView(String type, String value, String owner, String resource) {
                 .map(claim -> new ClaimView(
                         switch (claim.item()) {
                             case ClaimedItem.Port _ -> "port";
-                            case ClaimedItem.Addresses _ -> "address";
+                            case ClaimedItem.Addresses _, ClaimedItem.Mac _ -> "address";
                             case ClaimedItem.HostName _ -> "hostName";
                         },
                         claim.item().toString(),
