@@ -28,6 +28,7 @@ final class FieldRules {
             Api.CreateInstanceRequest.COMMAND,
             Api.CreateInstanceRequest.ENTRYPOINT,
             Api.CreateInstanceRequest.BRIDGES,
+            Api.CreateInstanceRequest.INTERFACES,
             Api.CreateInboundRequest.HOPS,
             Api.CreateInboundRequest.HOP_MASQUERADES,
             Api.CreateInboundRequest.SERVER_NAMES,

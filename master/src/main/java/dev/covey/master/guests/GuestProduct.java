@@ -11,6 +11,7 @@ import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.guests.archives.ArchiveEndpoints;
 import dev.covey.master.guests.archives.InstanceCopyJob;
+import dev.covey.master.guests.archives.VolumeUploadEndpoints;
 import dev.covey.master.guests.backups.InstanceBackupEndpoints;
 import dev.covey.master.guests.backups.RepositoryDataLoss;
 import dev.covey.master.guests.backups.RepositoryEndpoints;
@@ -100,6 +101,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
         api.add(InstanceKind.declare(seals), InstanceKind.failures(executor));
         api.add(new InstanceConsoleEndpoints(executor, broker, ids).endpoints());
         api.add(new VolumeEndpoints(executor, kinds, ids).endpoints());
+        api.add(new VolumeUploadEndpoints(executor, broker, ids).endpoints());
         api.add(new PoolEndpoints(executor, kinds, ids).endpoints());
         api.add(new MigrationEndpoints(executor, ids).endpoints());
         api.add(new ArchiveEndpoints(executor, broker, seals, ids).endpoints());

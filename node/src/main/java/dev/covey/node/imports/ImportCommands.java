@@ -1,18 +1,17 @@
 package dev.covey.node.imports;
 
-import java.time.InstantSource;
-import java.util.Optional;
-import dev.covey.cli.client.Waiter;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.CommandWaiter;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.guests.ProxmoxImportCommand;
 import dev.covey.importer.PanelSwitch;
 import dev.covey.importer.panel.SourcePanel;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Imports users and inbounds from another VPN panel.",
+            "Imports another VPN panel, or a machine from Proxmox VE.",
             "Imported subscription URLs and cached server lines keep working. Repeating an import changes only what is new."
         })
 public final class ImportCommands {
@@ -42,7 +41,7 @@ public final class ImportCommands {
                     .description("Imports the database of %s, and never writes to it.".formatted(panel.word()));
             group.addSubcommand(panel.word(), command);
         }
-        return group;
+        return group.addSubcommand(new ProxmoxImportCommand());
     }
 
     @Command(
@@ -74,9 +73,11 @@ public final class ImportCommands {
     }
 
     private static void awaitActive(GlobalOptions options, PanelSwitch panel) {
-        var waiter = new Waiter(InstantSource.system(), START_TIMEOUT, options.output()::note);
-        if (waiter.poll(() -> Optional.of(inactive(panel)).filter(String::isEmpty)).isEmpty()) {
-            throw new CliException(ExitCode.FAILED, "Covey keeps trying, but not all inbounds are active: " + inactive(panel));
+        var waiter = new CommandWaiter(Clock.system(), START_TIMEOUT, options.output()::note);
+        if (waiter.poll(() -> Optional.of(inactive(panel)).filter(String::isEmpty))
+                .isEmpty()) {
+            throw new CliException(
+                    ExitCode.FAILED, "Covey keeps trying, but not all inbounds are active: " + inactive(panel));
         }
     }
 

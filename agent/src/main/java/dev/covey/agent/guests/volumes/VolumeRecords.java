@@ -90,6 +90,11 @@ record VolumeRecords(Path directory) {
         return directory.resolve("uefi");
     }
 
+    /** Returns the file with the position up to which an upload is durable. */
+    Path upload() {
+        return directory.resolve("upload");
+    }
+
     /** Returns whether {@link #finishPending} would write to the disk. */
     boolean hasPendingWrites() {
         return isRollingBack() || Files.exists(directory.resolve("journal"));

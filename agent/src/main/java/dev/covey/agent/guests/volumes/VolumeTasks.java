@@ -3,6 +3,7 @@ package dev.covey.agent.guests.volumes;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.NodeTask;
+import dev.covey.model.json.Json;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.VolumeItem;
@@ -17,10 +18,15 @@ public record VolumeTasks(DesiredState desired, VolumeStore store, VolumeReplica
 
     /** Returns the tasks by the type of request. */
     public Map<NodeRequest.TaskCase, NodeTask> all() {
-        return Map.of(NodeRequest.TaskCase.VOLUME, this::act, NodeRequest.TaskCase.INSPECT_POOL, this::inspect);
+        VolumeUploads uploads = new VolumeUploads(store);
+        return Map.of(
+                NodeRequest.TaskCase.VOLUME,
+                (request, reply) -> act(request, uploads, reply),
+                NodeRequest.TaskCase.INSPECT_POOL,
+                this::inspect);
     }
 
-    private int act(NodeRequest request, NodeReplyStream reply) throws IOException {
+    private int act(NodeRequest request, VolumeUploads uploads, NodeReplyStream reply) throws IOException {
         VolumeRequest what = request.getVolume();
         List<VolumeItem> volumes = new ArrayList<>(List.of(assigned(what.getVolume())));
         for (String id : what.getFurtherVolumesList()) {
@@ -33,6 +39,16 @@ public record VolumeTasks(DesiredState desired, VolumeStore store, VolumeReplica
             case ROLL_BACK -> store.rollBack(volumes, what.getRollBack());
             case REPLICATE -> replicator.send(volumes.getFirst());
             case VERIFY -> replicator.verify(volumes.getFirst());
+            case UPLOAD -> {
+                byte[] input = reply.input(_ -> {}).readNBytes(what.getUpload().getLength());
+                if (input.length < what.getUpload().getLength()) {
+                    throw new IOException("The chunk has not arrived completely.");
+                }
+                // Until the masters know that the volume exists, it could be created anew.
+                if (!volumes.getFirst().getCreate() && store.isReady(volumes.getFirst())) {
+                    reply.output(Json.bytes(uploads.apply(volumes.getFirst(), what.getUpload(), input)));
+                }
+            }
             case ACTION_NOT_SET -> throw new IOException("The worker runs an older version of Covey.");
         }
         return 0;

@@ -35,6 +35,9 @@ final class RemoteStdin extends InputStream {
 
     @Override
     public int read(byte[] to, int offset, int length) throws IOException {
+        if (length == 0) {
+            return 0;
+        }
         while (left.isEmpty() && !ended) {
             receive();
         }

@@ -40,6 +40,22 @@ public abstract class InstanceWrites implements WriteHook {
     @Nullable
     List<String> ports;
 
+    @ApiField({
+        "interfaces",
+        "interfaces.bridge",
+        "interfaces.mac",
+        "interfaces.vlan",
+        "interfaces.model",
+        "interfaces.slot"
+    })
+    @Option(
+            names = "--interface",
+            paramLabel = "BRIDGE[,vlan=N][,mac=MAC][,model=MODEL][,slot=N]",
+            description =
+                    "Network interface of a virtual machine, in a bridge or 'routed'. Repeatable. Replaces all; '' for only the routed one.")
+    @Nullable
+    List<String> interfaces;
+
     @ApiField("environment")
     @Option(names = "--env", paramLabel = "NAME=VALUE", description = "Set an environment variable of a container.")
     Map<String, String> environment = new TreeMap<>();
@@ -74,7 +90,8 @@ public abstract class InstanceWrites implements WriteHook {
         @Option(
                 names = "--volume",
                 paramLabel = "VOLUME[:PATH[:ro]]",
-                description = "Attach a volume; a container mounts it at PATH.")
+                description =
+                        "Attach a volume; a container mounts it at PATH. With the path / it is the root disk of a virtual machine.")
         List<String> volumes = new ArrayList<>();
 
         public Create(InstantSource clock) {
@@ -165,6 +182,9 @@ public abstract class InstanceWrites implements WriteHook {
         Api.UpdateInstanceRequest body = Api.UpdateInstanceRequest.of(fields);
         if (ports != null) {
             body.ports(PortArguments.parse("--port", ports));
+        }
+        if (interfaces != null) {
+            body.interfaces(InterfaceArguments.parse(interfaces));
         }
         body.sshKey(sshKey == null ? null : publicKey(sshKey));
         environment.forEach((name, value) -> body.editEnvironment().put(name, value));

@@ -3,19 +3,26 @@ package dev.covey.cli.command.guests;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.ListOptions;
 import dev.covey.cli.command.OperationFollower;
+import dev.covey.cli.command.WaitOptions;
+import dev.covey.cli.disks.DiskSource;
+import dev.covey.cli.disks.DiskUpload;
+import dev.covey.cli.disks.OpenDisk;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,10 +73,51 @@ public final class VolumeCommands {
     }
 
     @Command(
+            name = "import",
+            description = {
+                "Copies a disk in any format that qemu-img reads into a new volume.",
+                "Holes are skipped. Repeat the command to go on after an interruption. Boot from it with 'covey instance create NAME --volume VOLUME:/'."
+            })
+    void upload(
+            @Mixin GlobalOptions options,
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new volume.") String name,
+            @Parameters(index = "1", paramLabel = "FILE", description = "A disk image or a block device.") Path file,
+            @Option(
+                            names = "--format",
+                            paramLabel = "FORMAT",
+                            description =
+                                    "Such as raw, qcow2, vmdk, vdi or vhdx. Defaults to what the file looks like.")
+                    @Nullable
+                    String format,
+            @ApiField("node")
+                    @Option(
+                            names = "--on",
+                            paramLabel = "NODE",
+                            description = "Its worker. Defaults to the one with the most room.")
+                    @Nullable
+                    String node,
+            @Option(
+                            names = "--pool",
+                            paramLabel = "POOL",
+                            description = "Its pool. Defaults to the worker's data directory.")
+                    @Nullable
+                    String pool) {
+        try (OpenDisk disk = new OpenDisk(DiskSource.local(file, Optional.ofNullable(format)))) {
+            var upload = new DiskUpload(
+                    options.client(),
+                    new WaitOptions().waiter(options, clock),
+                    disk,
+                    new Api.BeginUploadRequest().name(name).node(node).pool(pool));
+            upload.copy();
+            options.output().done(upload.finish(Optional.empty()), "Volume '%s' is imported.".formatted(name));
+        }
+    }
+
+    @Command(
             name = "attach",
             description = {
                 "Attaches a volume to an instance.",
-                "A virtual machine gets it at once, a container at its next start."
+                "A virtual machine gets it at once. On SATA, and in a container, it comes at the next start."
             })
     void attach(
             @Mixin GlobalOptions options,
@@ -78,13 +126,20 @@ public final class VolumeCommands {
                     String instance,
             @Option(names = "--path", paramLabel = "DIRECTORY", description = "Where a container mounts it.") @Nullable
                     String path,
-            @Option(names = "--read-only", description = "The container can only read it.") boolean readOnly) {
+            @Option(names = "--read-only", description = "The container can only read it.") boolean readOnly,
+            @Option(
+                            names = "--bus",
+                            paramLabel = "scsi|virtio|sata",
+                            description = "How a virtual machine sees it. Defaults to the bus of its other disks.")
+                    @Nullable
+                    String bus) {
         ApiReply changed = options.client()
                 .post(
                         ApiRequests.of(ALL, name) + ":attach",
                         new Api.AttachVolumeRequest()
                                 .instance(instance)
                                 .path(path)
+                                .bus(bus)
                                 .readOnly(readOnly ? true : null));
         options.output()
                 .done(

@@ -138,6 +138,10 @@ public final class InstanceKind {
                         Column.of("Volumes", "guest.volumes", "{name}[ at {path}][ ({bytes:capacity})]")
                                 .detail(),
                         Column.of("Bridges", "guest.machine.bridges").detail(),
+                        Column.of("Interfaces", "guest.identity.cards", "{mac} {model}[ in {bridge}][, VLAN {vlan}]")
+                                .detail(),
+                        Column.of("Disk bus", "guest.machine.diskBus").detail(),
+                        Column.of("UUID", "guest.identity.smbiosUuid").detail(),
                         Column.text("Command", "{command:words}").detail(),
                         Column.of("Environment", "environment").detail(),
                         Column.of("Secrets", "secrets").detail(),

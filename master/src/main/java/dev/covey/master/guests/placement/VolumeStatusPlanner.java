@@ -288,6 +288,7 @@ public final class VolumeStatusPlanner {
     /** The operation that was filling the volume ended without cleaning up, with its master. */
     private boolean isAbandoned(VolumeSpec volume) {
         return !volume.filling().isEmpty()
+                && !volume.isUploading()
                 && !volume.deleting()
                 && resources
                         .get(CoreKinds.OPERATION, volume.filling())

@@ -23,6 +23,10 @@ public final class VolumeChecks {
 
     /** Refuses a volume that its worker does not report as ready. */
     public static void requireReady(PlacedVolume volume) {
+        if (volume.spec().isUploading()) {
+            throw CommandPreconditions.conflict(
+                    "volume_incomplete", "The upload to volume '%s' is not finished.".formatted(volume.name()));
+        }
         Optional<VolumeStatus> status = volume.resource().status();
         if (status.filter(each -> each.state().isUsable()).isEmpty()) {
             throw CommandPreconditions.conflict(

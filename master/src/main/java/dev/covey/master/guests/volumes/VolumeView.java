@@ -117,7 +117,12 @@ public record VolumeView(
                         .toList(),
                 new VolumeStateView(
                         status.map(VolumeStatus::state).orElse(VolumeStatus.State.PENDING),
-                        status.map(VolumeStatus::why).orElse(""),
+                        status.map(VolumeStatus::why)
+                                .filter(why -> !why.isEmpty())
+                                .orElse(
+                                        spec.isUploading()
+                                                ? "Its upload is not finished. Repeat the command to go on, or delete the volume."
+                                                : ""),
                         node,
                         context.name(CoreKinds.NODE, node),
                         status.map(VolumeStatus::generation).orElse(0L),

@@ -17,7 +17,7 @@ public final class ApiRequest {
     /** The largest body for the verb {@code :write}, which carries a file of 1 MiB in base64. */
     private static final int LARGEST_FILE_BODY = 1536 * 1024;
 
-    /** Holds 10,000 items of 300 bytes. */
+    /** Holds 10,000 items of 300 bytes, or a chunk of a disk. */
     private static final int LARGEST_BULK_BODY = 3 << 20;
 
     /** The largest body that is read before the caller has authenticated, in bytes. */
@@ -63,7 +63,7 @@ public final class ApiRequest {
     public void markAuthenticated() {
         largestBody = switch (target.path().substring(target.path().lastIndexOf(':') + 1)) {
             case "write" -> LARGEST_FILE_BODY;
-            case "bulk" -> LARGEST_BULK_BODY;
+            case "bulk", "upload", "complete" -> LARGEST_BULK_BODY;
             default -> LARGEST_BODY;
         };
         authenticated = true;

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param pool id of its pool; empty for the default pool
  * @param instance id of the instance that it is attached to, or of one of the containers that share it; empty for none
  * @param holdsData whether anything can have been written to it
- * @param filling id of the operation that is writing its content; it cannot be attached meanwhile
+ * @param filling id of the operation that is writing its content, or {@link #UPLOAD}; it cannot be attached meanwhile
  * @param deleting whether a worker is deleting it from its shared pool
  */
 @Copyable
@@ -42,6 +42,9 @@ public record VolumeSpec(
 
     /** The smallest volume that can hold a container's file system, XFS. */
     public static final long MIN_FILE_SYSTEM_BYTES = 300L << 20;
+
+    /** Stands for the operation that fills a volume while a client uploads to it. That has no time limit. */
+    public static final String UPLOAD = "upload";
 
     /** How many snapshots a volume may have. */
     public static final int MAX_SNAPSHOTS = 32;
@@ -142,6 +145,11 @@ public record VolumeSpec(
     /** Returns a copy that an operation is filling, or that is complete if the id is empty. */
     public VolumeSpec filledBy(String operation) {
         return with().holdsData(true).filling(operation).build();
+    }
+
+    /** Returns whether a client has begun an upload to it, and has not finished that. */
+    public boolean isUploading() {
+        return filling.equals(UPLOAD);
     }
 
     /** Returns a detached copy that is marked for deletion. */
