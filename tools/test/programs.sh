@@ -146,7 +146,7 @@ export_guest_images() {
     local images=()
     ! grep -qE '(ChaosTest|Guest|VirtualMachine|Migration|Qemu)[^. ]*$' <<<"$classes" ||
         images+=(tiny)
-    [[ $classes != *.DebianGuestTest* ]] || images+=(debian)
+    ! grep -qE '\.(DebianGuest|GuestImport)Test$' <<<"$classes" || images+=(debian)
     ! grep -qE '\.(SharedHost|DebianPackage|Debian13|ImperfectServers)Test$' <<<"$classes" ||
         images+=(debian13)
     ! grep -qwFf <(debian13_classes) <<<"$classes" || images+=(debian13)

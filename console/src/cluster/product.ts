@@ -42,6 +42,7 @@ export const dialogs = {
   join: dialog(() => import("./joining/AddNode")),
   "edit-node": about("nodes", () => import("./servers/EditNode")),
   "prepare-node": about("nodes", () => import("./servers/PrepareNode")),
+  "reboot-node": about("nodes", () => import("./servers/RebootNodes")),
   "make-master": about("nodes", () => import("./servers/MakeMaster")),
   "make-worker": about("nodes", () => import("./servers/MakeWorker")),
   "delete-node": about("nodes", () => import("./servers/RemoveNode"), "RemoveNode"),

@@ -6,6 +6,7 @@ import {
   PackagePlus,
   Pencil,
   Plus,
+  RotateCw,
   Trash2,
 } from "lucide-react";
 import { useCallback } from "react";
@@ -111,6 +112,14 @@ export function NodeActions(props: { node: Node }) {
             Install packages…
           </Button>
         ) : null}
+        <Button
+          icon={<RotateCw size={15} />}
+          className={styles["wide"]}
+          reason={reason}
+          onClick={() => show("reboot-node", node.id)}
+        >
+          Reboot…
+        </Button>
         <Button
           icon={<Crown size={15} />}
           className={styles["wide"]}

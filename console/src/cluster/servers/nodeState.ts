@@ -20,6 +20,9 @@ export function nodeState(node: Node, stale: boolean): { word: string; tone: Ton
   if (node.slow !== undefined) {
     return { word: "Slow", tone: "warn" };
   }
+  if (node.needsReboot !== undefined) {
+    return { word: "Ready, needs a reboot", tone: "warn" };
+  }
   return (node.status.warnings?.length ?? 0) > 0
     ? { word: "Ready, with a warning", tone: "warn" }
     : { word: "Ready", tone: "ok" };
@@ -55,6 +58,7 @@ function masterRole(node: Node): { word: string; tone: Tone } {
 
 /** The warnings about a server, beginning with why it is slow. */
 export function nodeWarnings(node: Node): string[] {
-  const warnings = node.status.warnings ?? [];
+  const reboot = node.needsReboot === undefined ? [] : [`It needs a reboot. ${node.needsReboot}`];
+  const warnings = [...(node.status.warnings ?? []), ...reboot];
   return node.slow === undefined ? warnings : [`It is slow. ${node.slow}`, ...warnings];
 }

@@ -113,6 +113,15 @@ export function MachineFields(props: { existing?: boolean }) {
           choices={props.existing ? CPU_MODELS.slice(1) : CPU_MODELS}
         />
       </FieldRow>
+      <form.Select
+        name="diskBus"
+        label="Disk bus"
+        labels={{
+          scsi: "SCSI (virtio)",
+          virtio: "virtio-blk",
+          sata: "SATA, for systems without virtio drivers",
+        }}
+      />
       <form.Text name="bridges" label="Bridges" optional placeholder="vmbr0" help />
     </>
   );

@@ -49,9 +49,13 @@ export function InstancePage({ Footer }: { Footer: ComponentType<{ instance: Ins
           </Fact>
           <Fact name="Private network">{instance.backendNetwork || "None"}</Fact>
           <Fact name="Ports">{portsOf(instance) || "None"}</Fact>
-          {guest?.machine ? (
-            <Fact name="Bridges">{guest.machine.bridges.join(", ") || "None"}</Fact>
-          ) : null}
+          {guest?.identity?.cards.map((card) => (
+            <Fact key={card.mac} name={card.bridge ? `Bridge ${card.bridge}` : "Routed interface"}>
+              {[card.mac, card.vlan ? `VLAN ${card.vlan}` : "", card.model]
+                .filter(Boolean)
+                .join(", ")}
+            </Fact>
+          ))}
           <Fact name="Keypair">{instance.keypair || "None"}</Fact>
           {Object.entries(instance.secrets).map(([target, secret]) => (
             <Fact key={target} name={`Secret ${secret}`}>
@@ -119,6 +123,7 @@ function Hardware(props: { guest: Guest; flavor: string }) {
       <Fact name="Disk">{diskBytes === 0 ? "No limit" : binary(diskBytes)}</Fact>
       {machine ? <Fact name="Processor model">{machine.cpuModel}</Fact> : null}
       {machine ? <Fact name="Firmware">{machine.firmware.toUpperCase()}</Fact> : null}
+      {machine ? <Fact name="Disk bus">{machine.diskBus}</Fact> : null}
     </FactCard>
   );
 }

@@ -24,7 +24,11 @@ const NO_PORTS: Record<"outside" | "inside", number | null> = { outside: null, i
 export default function NewInstance({ onClose }: { onClose(): void }) {
   const images = useItems("images").items;
   const flavors = useItems("flavors").items;
-  const form = useForm("CreateInstanceRequest", { firmware: "bios" }, { ...NO_PORTS, udp: false });
+  const form = useForm(
+    "CreateInstanceRequest",
+    { firmware: "bios", diskBus: "scsi" },
+    { ...NO_PORTS, udp: false },
+  );
   const action = useCreate("instances", sender("POST", apiPath("instances")), onClose);
   const [flavor, setFlavor] = useState<string>();
   const { outside, inside, udp, prefer } = form.values;

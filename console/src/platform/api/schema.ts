@@ -146,6 +146,7 @@ export interface AttachVolumeRequest {
   instance: string;
   path?: string | null;
   readOnly?: boolean | null;
+  bus?: null | "scsi" | "virtio" | "sata";
 }
 
 export interface Audit {
@@ -192,6 +193,13 @@ export interface Backups {
     savedAt: string;
     bytes: number;
   }[];
+}
+
+export interface BeginUploadRequest {
+  name: string;
+  bytes: number;
+  node?: string | null;
+  pool?: string | null;
 }
 
 export interface BulkRequest {
@@ -587,6 +595,8 @@ export interface CreateClusterRequest {
     volume: string;
     path?: string | null;
     readOnly?: boolean | null;
+    bus?: null | "scsi" | "virtio" | "sata";
+    serial?: string | null;
   }[];
   hostPorts?: {
     outside: number;
@@ -763,7 +773,7 @@ export interface CreateInboundRequest {
 
 export interface CreateInstanceRequest {
   name: string;
-  image: string;
+  image?: string;
   flavor?: string | null;
   cpuMillis?: number | null;
   memoryBytes?: number | null;
@@ -806,6 +816,16 @@ export interface CreateInstanceRequest {
   firmware?: "bios" | "uefi";
   cpuModel?: string | null;
   bridges?: string[] | null;
+  interfaces?: {
+    bridge?: string;
+    mac?: string;
+    vlan?: number;
+    model?: "virtio" | "e1000" | "e1000e" | "rtl8139" | "vmxnet3";
+    slot?: number;
+  }[] | null;
+  diskBus?: "scsi" | "virtio" | "sata";
+  uuid?: string | null;
+  noCloudInit?: boolean | null;
   node?: string;
   zone?: string;
   apart?: string;
@@ -817,6 +837,8 @@ export interface CreateInstanceRequest {
     volume: string;
     path?: string | null;
     readOnly?: boolean | null;
+    bus?: null | "scsi" | "virtio" | "sata";
+    serial?: string | null;
   }[] | null;
   labels?: Record<string, string | null>;
 }
@@ -856,6 +878,8 @@ export interface CreateJobRequest {
     volume: string;
     path?: string | null;
     readOnly?: boolean | null;
+    bus?: null | "scsi" | "virtio" | "sata";
+    serial?: string | null;
   }[];
   together?: string;
   files?: {
@@ -961,6 +985,8 @@ export interface CreateServiceRequest {
     volume: string;
     path?: string | null;
     readOnly?: boolean | null;
+    bus?: null | "scsi" | "virtio" | "sata";
+    serial?: string | null;
   }[];
   hostPorts?: {
     outside: number;
@@ -1529,6 +1555,11 @@ export interface FinishOidcLoginRequest {
   state: string;
 }
 
+export interface FinishUploadRequest {
+  digest: string;
+  firmwareVariables?: string | null;
+}
+
 export interface Firewall {
   version: string;
   text: string;
@@ -1643,7 +1674,19 @@ export interface Guest {
     firmware: "bios" | "uefi";
     cpuModel: string;
     bridges: string[];
+    interfaces: {
+      bridge: string;
+      mac: string;
+      vlan: number;
+      model: "virtio" | "e1000" | "e1000e" | "rtl8139" | "vmxnet3";
+      slot: number;
+    }[];
+    diskBus: "scsi" | "virtio" | "sata";
+    uuid: string;
+    noCloudInit: boolean;
+    restoredFrom: string;
   } | null;
+  identity?: MachineIdentity;
   volumes: Mount[];
   migration: string;
   disposableDisk: boolean;
@@ -2110,6 +2153,17 @@ export interface LoginPolicy {
   requireTotp: boolean;
 }
 
+export interface MachineIdentity {
+  smbiosUuid: string;
+  cards: {
+    bridge: string;
+    mac: string;
+    vlan: number;
+    model: "virtio" | "e1000" | "e1000e" | "rtl8139" | "vmxnet3";
+    slot: number;
+  }[];
+}
+
 export interface Mail {
   server: string;
   port: number;
@@ -2298,6 +2352,7 @@ export interface Node {
   };
   slow?: string;
   degraded?: string;
+  needsReboot?: string;
   active: boolean;
   voter: boolean;
   live: null | Metrics;
@@ -2675,6 +2730,15 @@ export interface ReadmitOidcUserRequest {
   name: string;
 }
 
+export interface RebootRequest {
+  nodes?: string[] | null;
+  all?: boolean | null;
+  skip?: string[] | null;
+  update?: boolean | null;
+  ifNeeded?: boolean | null;
+  nodeTimeoutSeconds?: number | null;
+}
+
 export interface RecoverInstanceRequest {
   from: string;
 }
@@ -2986,6 +3050,8 @@ export interface SimulateScalingRequest {
     volume: string;
     path?: string | null;
     readOnly?: boolean | null;
+    bus?: null | "scsi" | "virtio" | "sata";
+    serial?: string | null;
   }[];
   hostPorts?: {
     outside: number;
@@ -3334,6 +3400,8 @@ export interface UpdateClusterRequest {
     volume: string;
     path?: string | null;
     readOnly?: boolean | null;
+    bus?: null | "scsi" | "virtio" | "sata";
+    serial?: string | null;
   }[];
   hostPorts?: {
     outside: number;
@@ -3554,6 +3622,16 @@ export interface UpdateInstanceRequest {
   firmware?: "bios" | "uefi";
   cpuModel?: string | null;
   bridges?: string[] | null;
+  interfaces?: {
+    bridge?: string;
+    mac?: string;
+    vlan?: number;
+    model?: "virtio" | "e1000" | "e1000e" | "rtl8139" | "vmxnet3";
+    slot?: number;
+  }[] | null;
+  diskBus?: "scsi" | "virtio" | "sata";
+  uuid?: string | null;
+  noCloudInit?: boolean | null;
   node?: string;
   labels?: Record<string, string | null>;
 }
@@ -3593,6 +3671,8 @@ export interface UpdateJobRequest {
     volume: string;
     path?: string | null;
     readOnly?: boolean | null;
+    bus?: null | "scsi" | "virtio" | "sata";
+    serial?: string | null;
   }[];
   together?: string;
   files?: {
@@ -3724,6 +3804,8 @@ export interface UpdateServiceRequest {
     volume: string;
     path?: string | null;
     readOnly?: boolean | null;
+    bus?: null | "scsi" | "virtio" | "sata";
+    serial?: string | null;
   }[];
   hostPorts?: {
     outside: number;
@@ -3893,6 +3975,11 @@ export interface UpgradeRequest {
   nodes?: string[] | null;
   skip?: string[] | null;
   nodeTimeoutSeconds?: number | null;
+}
+
+export interface UploadPosition {
+  position: number;
+  digest: string;
 }
 
 export interface User {
@@ -4375,6 +4462,13 @@ export interface Paths {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
       body: ShutdownRequest;
+      answer: Operation;
+    };
+  };
+  "nodes:reboot": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RebootRequest;
       answer: Operation;
     };
   };
@@ -5392,6 +5486,26 @@ export interface Paths {
   "volumes/{volume}/snapshots/{snapshot}": {
     DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
   };
+  "volumes:upload": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BeginUploadRequest;
+      answer: Volume;
+    };
+  };
+  "volumes/{volume}/upload": {
+    GET: { answer: UploadPosition };
+  };
+  "volumes/{volume}:upload": {
+    PUT: {
+      query: { offset?: number; after?: string };
+      body: Blob;
+      answer: UploadPosition;
+    };
+  };
+  "volumes/{volume}:complete": {
+    POST: { body: FinishUploadRequest; answer: Volume };
+  };
   "pools": {
     GET: {
       query: {
@@ -5828,6 +5942,7 @@ export interface Requests {
   UpdateNodeRequest: UpdateNodeRequest;
   PrepareNodeRequest: PrepareNodeRequest;
   ShutdownRequest: ShutdownRequest;
+  RebootRequest: RebootRequest;
   AddMasterRequest: AddMasterRequest;
   CreateJoinStringRequest: CreateJoinStringRequest;
   DecideJoinRequest: DecideJoinRequest;
@@ -5892,6 +6007,8 @@ export interface Requests {
   AttachVolumeRequest: AttachVolumeRequest;
   RecoverVolumeRequest: RecoverVolumeRequest;
   VolumeSnapshotRequest: VolumeSnapshotRequest;
+  BeginUploadRequest: BeginUploadRequest;
+  FinishUploadRequest: FinishUploadRequest;
   CreatePoolRequest: CreatePoolRequest;
   ExtendPoolRequest: ExtendPoolRequest;
   MigrateInstanceRequest: MigrateInstanceRequest;
@@ -7402,7 +7519,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "role": {
       type: "string",
-      description: "Must be its present role; other operations change that.",
+      description: "Gives a master the worker role or takes it away: master,worker or master. Other changes of role have operations of their own.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
@@ -7417,6 +7534,28 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "force": {
       type: "boolean",
       description: "Whether to leave out the nodes that are not ready or cannot power off. Default: to refuse.",
+    },
+  },
+  RebootRequest: {
+    "nodes": {"type":"array","description":"The nodes to reboot. Give this or all."},
+    "all": {
+      type: "boolean",
+      description: "Reboot all nodes, except those that are instances of elastic clusters.",
+    },
+    "skip": {"type":"array","description":"Not these nodes."},
+    "update": {
+      type: "boolean",
+      description: "Install the distribution's updates on each machine first.",
+    },
+    "ifNeeded": {
+      type: "boolean",
+      description: "Reboot only the machines on which an installed update waits for that.",
+    },
+    "nodeTimeoutSeconds": {
+      type: "integer",
+      minimum: 10,
+      maximum: 86400,
+      description: "How long a node may take to shut down and return, and its workloads after that. Defaults to 1800.",
     },
   },
   AddMasterRequest: {
@@ -8827,8 +8966,8 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "image": {
       type: "string",
-      required: true,
-      description: "Its image. A disk image or an ISO makes a virtual machine. For a virtual machine, an empty value ejects an ISO or releases the image that it came from.",
+      default: "",
+      description: "Its image. A disk image or an ISO makes a virtual machine. For a virtual machine, an empty value ejects an ISO or releases the image that it came from. A new instance needs one, unless a volume with the path / is its root disk.",
     },
     "flavor": {
       type: "string",
@@ -8998,6 +9137,23 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       description: "Linux bridges of the worker; a virtual machine gets a network interface in each.",
     },
+    "interfaces": {
+      type: "array",
+      description: "The network interfaces of a virtual machine, instead of the routed one. Those of bridges come after them.",
+    },
+    "diskBus": {
+      type: "string",
+      enum: ["scsi","virtio","sata"],
+      description: "How a virtual machine sees its disks. Use sata for a system without virtio drivers.",
+    },
+    "uuid": {
+      type: "string",
+      description: "The SMBIOS UUID of a virtual machine. Default: derived from the instance's id.",
+    },
+    "noCloudInit": {
+      type: "boolean",
+      description: "Whether a virtual machine gets no cloud-init drive, so that it keeps its host name, keys and network settings.",
+    },
     "node": {
       type: "string",
       default: "",
@@ -9034,7 +9190,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
     "image": {
       type: "string",
-      description: "Its image. A disk image or an ISO makes a virtual machine. For a virtual machine, an empty value ejects an ISO or releases the image that it came from.",
+      description: "Its image. A disk image or an ISO makes a virtual machine. For a virtual machine, an empty value ejects an ISO or releases the image that it came from. A new instance needs one, unless a volume with the path / is its root disk.",
     },
     "flavor": {
       type: "string",
@@ -9180,6 +9336,23 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       description: "Linux bridges of the worker; a virtual machine gets a network interface in each.",
     },
+    "interfaces": {
+      type: "array",
+      description: "The network interfaces of a virtual machine, instead of the routed one. Those of bridges come after them.",
+    },
+    "diskBus": {
+      type: "string",
+      enum: ["scsi","virtio","sata"],
+      description: "How a virtual machine sees its disks. Use sata for a system without virtio drivers.",
+    },
+    "uuid": {
+      type: "string",
+      description: "The SMBIOS UUID of a virtual machine. Default: derived from the instance's id.",
+    },
+    "noCloudInit": {
+      type: "boolean",
+      description: "Whether a virtual machine gets no cloud-init drive, so that it keeps its host name, keys and network settings.",
+    },
     "node": {
       type: "string",
       description: "The worker that it is pinned to; empty for none. An update can name only its current worker. By id; a request may give names.",
@@ -9310,6 +9483,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "instance": {"type":"string","required":true,"description":"Name or id of the instance."},
     "path": {"type":"string","description":"The mount point in a container."},
     "readOnly": {"type":"boolean","description":"Whether the container can only read it."},
+    "bus": {
+      type: "string",
+      enum: ["scsi","virtio","sata"],
+      description: "How a virtual machine sees it. Default: as its other disks.",
+    },
   },
   RecoverVolumeRequest: {
     "from": {
@@ -9320,6 +9498,23 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   },
   VolumeSnapshotRequest: {
     "name": {"type":"string","required":true,"description":"The snapshot's name."},
+  },
+  BeginUploadRequest: {
+    "name": {"type":"string","required":true,"description":"The name of the volume."},
+    "bytes": {"type":"integer","required":true,"description":"The size of the disk."},
+    "node": {"type":"string","description":"Its worker. Default: the one with the most room."},
+    "pool": {"type":"string","description":"Its pool. Default: the worker's data directory."},
+  },
+  FinishUploadRequest: {
+    "digest": {
+      type: "string",
+      required: true,
+      description: "That of the position after the last chunk, which must be less than 1 GiB from the volume's end.",
+    },
+    "firmwareVariables": {
+      type: "string",
+      description: "The UEFI variables of the machine that boots from this disk, in base64.",
+    },
   },
   CreatePoolRequest: {
     "name": {

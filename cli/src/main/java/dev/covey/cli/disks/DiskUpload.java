@@ -4,8 +4,8 @@ import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.CommandWaiter;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Waiter;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.guests.storage.UploadPosition;
 import java.time.Duration;
@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.function.Supplier;
 
 /**
@@ -28,7 +29,7 @@ public final class DiskUpload {
     private static final byte[] ZEROS = new byte[UploadPosition.CHUNK_BYTES];
 
     private final ApiClient client;
-    private final Waiter waiter;
+    private final CommandWaiter waiter;
     private final OpenDisk disk;
     private final String name;
     private final String path;
@@ -41,11 +42,11 @@ public final class DiskUpload {
     private long sentBytes;
 
     /** Creates the volume, or finds the unfinished one of that name. */
-    public DiskUpload(ApiClient client, Waiter waiter, OpenDisk disk, Api.BeginUploadRequest volume) {
+    public DiskUpload(ApiClient client, CommandWaiter waiter, OpenDisk disk, Api.BeginUploadRequest volume) {
         this.client = client;
         this.waiter = waiter;
         this.disk = disk;
-        Api.Volume created = Api.Volume.of(client.post(VOLUMES + ":begin-upload", volume.bytes(disk.bytes())));
+        Api.Volume created = Api.Volume.of(client.post(VOLUMES + ":upload", volume.bytes(disk.bytes())));
         this.name = CellFormatter.text(created.name());
         this.path = VOLUMES + "/" + ApiClient.encodeSegment(created.id());
         this.reported = waiter.clock().instant();
@@ -79,7 +80,7 @@ public final class DiskUpload {
                 .firmwareVariables(firmwareVariables
                         .map(Base64.getEncoder()::encodeToString)
                         .orElse(null));
-        return client.post(path + ":finish-upload", request);
+        return client.post(path + ":complete", request);
     }
 
     /** Reads the disk from its start. Returns false if the worker turns out to be at another position. */

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.acceptance.UpgradeLab;
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Planned operations. They may lose no data and fail no request. */
 final class OperationSteps {
@@ -28,7 +31,8 @@ final class OperationSteps {
                     .undoneBy(step ->
                             step.cluster.covey("node resume " + step.target().name())),
             ChaosStep.of(
-                    "reboot", StepKind.SHUTDOWN, OperationSteps::reboot, "active", "standby", "singleton", "replica"));
+                    "reboot", StepKind.SHUTDOWN, OperationSteps::reboot, "active", "standby", "singleton", "replica"),
+            ChaosStep.of("reboot-all", StepKind.MAINTENANCE, OperationSteps::rebootAll));
 
     /** Longer than a silent node takes to be lost, and than a singleton takes to fail over. */
     private static final Duration REBOOT = Duration.ofSeconds(40);
@@ -142,5 +146,35 @@ final class OperationSteps {
         step.attempt(() ->
                 assertThat(step.cluster.stateOf(node)).as("a node that is off").isNotEqualTo("Ready"));
         step.cluster.powerOn(node);
+    }
+
+    /** The lab cycles the power of each host that has stopped its units. The command's own master is among them. */
+    private static void rebootAll(StepContext step) {
+        ChaosCluster cluster = step.cluster;
+        LabHost home = cluster.resolve("singleton");
+        String operation = Json.readTree(Json.utf8(
+                        cluster.machines.value(cluster.master(), "node reboot --all --yes --no-wait -o json")))
+                .path("id")
+                .asString();
+        List<LabHost> rebooted = new ArrayList<>();
+        cluster.nodes.forEach(node -> step.record(StepKind.SHUTDOWN, node));
+        cluster.await("the rolling reboot has ended", Duration.ofMinutes(30), () -> {
+            for (LabHost node : cluster.nodes) {
+                if (node.awaitsReboot()) {
+                    node.powerOff();
+                    cluster.powerOn(node);
+                    rebooted.add(node);
+                }
+            }
+            assertThat(cluster.api("operations/" + operation)
+                            .at("/status/result")
+                            .asString(""))
+                    .isNotEmpty();
+        });
+        JsonNode status = cluster.api("operations/" + operation).path("status");
+        status.path("log").forEach(line -> cluster.log(line.asString()));
+        assertThat(status.path("state").asString()).as(status::toString).isEqualTo("Succeeded");
+        assertThat(rebooted).containsExactlyInAnyOrderElementsOf(cluster.nodes);
+        assertThat(cluster.resolve("singleton")).as("the singleton's worker").isEqualTo(home);
     }
 }

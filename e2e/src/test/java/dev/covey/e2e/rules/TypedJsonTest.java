@@ -29,12 +29,20 @@ final class TypedJsonTest {
 
     /** The classes that read JSON which the OpenAPI document does not describe, by what they read. */
     private static final Map<String, String> READERS = Map.of(
-            "the OpenAPI document itself", "KindSchema OpenApiSchema",
-            "files of the program or the machine", "ApiTarget GlobalOptions KindDescriptionReader LoginContexts",
-            "the further members of a refusal", "ProblemDetails",
-            "the events of an instance's output", "InstanceOutputPrinter",
-            "the parameters of an operation, which are a map", "OperationCommands OperationFollower",
-            "its own document", "PlanText ApplyReport");
+            "the OpenAPI document itself",
+            "KindSchema OpenApiSchema",
+            "files of the program or the machine",
+            "ApiTarget GlobalOptions KindDescriptionReader LoginContexts",
+            "the further members of a refusal",
+            "ProblemDetails",
+            "the events of an instance's output",
+            "InstanceOutputPrinter",
+            "the parameters of an operation, which are a map",
+            "OperationCommands OperationFollower",
+            "the output of qemu-img",
+            "DiskSource",
+            "its own document",
+            "PlanText ApplyReport");
 
     /** The classes that write JSON which is no request, by what they write. */
     private static final Map<String, String> WRITERS = Map.of(

@@ -67,6 +67,7 @@ public record VolumeUploadEndpoints(CommandExecutor executor, NodeRequestBroker 
     /**
      * The request to create a volume for an upload.
      *
+     * @param name The name of the volume.
      * @param bytes The size of the disk.
      * @param node Its worker. Default: the one with the most room.
      * @param pool Its pool. Default: the worker's data directory.
@@ -86,7 +87,7 @@ public record VolumeUploadEndpoints(CommandExecutor executor, NodeRequestBroker 
         return List.of(
                 ApiEndpoint.writes(
                         RequestMethod.POST,
-                        ALL + ":begin-upload",
+                        ALL + ":upload",
                         AccessLevel.OPERATOR,
                         EndpointDoc.takes(
                                 TAG,
@@ -115,7 +116,7 @@ public record VolumeUploadEndpoints(CommandExecutor executor, NodeRequestBroker 
                         this::write),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
-                        ONE + ":finish-upload",
+                        ONE + ":complete",
                         AccessLevel.OPERATOR,
                         EndpointDoc.takes(
                                         TAG,
@@ -128,7 +129,7 @@ public record VolumeUploadEndpoints(CommandExecutor executor, NodeRequestBroker 
 
     private Command begin(BeginUploadRequest request) {
         String id = ids.id();
-        return new KindCommand(GuestKinds.VOLUME, "upload", "volume.upload", context -> {
+        return new KindCommand(GuestKinds.VOLUME, "upload", context -> {
             context.actor().require(TokenScope.Verb.CREATE, GuestKinds.VOLUME.plural());
             Resources resources = context.resources();
             FeatureLevel.of(resources.view()).require(2, "An upload to a volume");
@@ -197,15 +198,13 @@ public record VolumeUploadEndpoints(CommandExecutor executor, NodeRequestBroker 
                     "upload_incomplete",
                     "The worker does not have all chunks, perhaps because it has restarted. Repeat the command.");
         }
-        return executor.change(
-                call, new KindCommand(GuestKinds.VOLUME, "finish-upload", "volume.finish-upload", context -> {
-                    var volume = context.resources().require(GuestKinds.VOLUME, id);
-                    return CommandPlan.of(
-                            context.newTransaction()
-                                    .update(volume, volume.spec().filledBy("")),
-                            volume.key(),
-                            "name " + volume.name());
-                }));
+        return executor.change(call, new KindCommand(GuestKinds.VOLUME, "complete", context -> {
+            var volume = context.resources().require(GuestKinds.VOLUME, id);
+            return CommandPlan.of(
+                    context.newTransaction().update(volume, volume.spec().filledBy("")),
+                    volume.key(),
+                    "name " + volume.name());
+        }));
     }
 
     private static byte[] decoded(String base64) {
