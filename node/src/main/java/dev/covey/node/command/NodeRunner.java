@@ -28,6 +28,7 @@ import dev.covey.runtime.time.Clock;
 import dev.covey.wire.RefusalCodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -188,6 +189,12 @@ final class NodeRunner {
                     "no_node",
                     "%s holds no node: creating, restoring or erasing one was interrupted. Run that command again; it clears what is left."
                             .formatted(directory.root())));
+        }
+        if (!directory.unfinished() && Files.isDirectory(directory.pki())) {
+            return new ProblemException(new Problem.Conflict(
+                    "no_node",
+                    "%s is missing from the node's files. Restore it from a copy. Otherwise move %s aside and run 'covey join' again, or 'covey backup restore' on the only master."
+                            .formatted(directory.nodeFile(), directory.root())));
         }
         String message = directory.unfinished()
                 ? "%s holds an unfinished join. Repeat 'covey join' with the same join string."

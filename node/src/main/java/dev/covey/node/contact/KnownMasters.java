@@ -97,9 +97,11 @@ public final class KnownMasters {
         SecretFile.write(directory.masters(), MastersList.text(moved.build()));
     }
 
-    private static ProblemException missing(Path file) {
-        return new ProblemException(
-                new Problem.Failed("masters_missing", "%s is missing. Join this machine again.".formatted(file)));
+    /** Returns the error for a node that has lost its list of masters. */
+    public static ProblemException missing(Path file) {
+        return new ProblemException(new Problem.Failed(
+                "masters_missing",
+                "%s is missing. Copy it from another node, or join this machine again.".formatted(file)));
     }
 
     /** Loads this node's key and certificates from disk. */

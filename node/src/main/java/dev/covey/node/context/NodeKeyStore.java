@@ -1,7 +1,5 @@
 package dev.covey.node.context;
 
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
@@ -56,7 +54,7 @@ public final class NodeKeyStore {
         this.node = node;
         this.clock = clock;
         this.ids = ids;
-        this.current = directory.load().orElseThrow(() -> missing(data));
+        this.current = directory.require();
         this.masterKeyFiles = new MasterKeyFiles(data.pki());
         this.lastBundle = current.authorities();
         this.everTrusted = directory.withFormer(current.authorities());
@@ -65,13 +63,6 @@ public final class NodeKeyStore {
         this.masterKeys = masterKeyFiles.load(keys, current.authorities());
         this.member = new ReloadableCredentials(current.credentials());
         renewOwn();
-    }
-
-    private static ProblemException missing(DataDirectory data) {
-        return new ProblemException(new Problem.Failed(
-                "identity_missing",
-                "The node's key and certificate are missing from %s.".formatted(data.pki())
-                        + " Restore the directory, or join this machine again."));
     }
 
     /** The node's identity as it is now. */
@@ -96,9 +87,7 @@ public final class NodeKeyStore {
 
     /** The keys that only masters have. */
     public MasterKeys masterKeys() {
-        return masterKeys.orElseThrow(() -> new ProblemException(new Problem.Failed(
-                "master_keys_missing",
-                "The master keys are missing from this data directory. Join this machine again as a master.")));
+        return masterKeys.orElseThrow(masterKeyFiles::missing);
     }
 
     /** Whether this node holds the keys that only masters have. */

@@ -385,7 +385,7 @@ public final class DataDirectory {
         SecretFile.write(root.resolve("format"), FORMAT + "\n");
     }
 
-    /** Refuses a directory that another version of Covey wrote. Repairs an empty format file. */
+    /** Refuses a directory that another version of Covey wrote. Repairs an empty or missing format file. */
     public void checkFormat() {
         String found = io("read the format of the data directory", this::readFormat);
         if (found.isEmpty()) {
@@ -410,7 +410,7 @@ public final class DataDirectory {
                     Files.readString(root.resolve("format")).replace("\0", "").strip();
             return text.length() > 20 ? text.substring(0, 20) : text;
         } catch (NoSuchFileException e) {
-            return "unknown";
+            return "";
         }
     }
 

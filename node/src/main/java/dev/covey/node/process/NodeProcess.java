@@ -6,6 +6,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.ClusterTombstone;
 import dev.covey.node.agent.AgentComponent;
+import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.context.MasterLinks;
 import dev.covey.node.context.NodeContext;
 import dev.covey.node.context.NodeImageStore;
@@ -21,6 +22,7 @@ import dev.covey.runtime.task.CloseStack;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.EtcdStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -54,6 +56,10 @@ final class NodeProcess implements RunningNode {
 
     NodeProcess(DataDirectory directory, NodeFile node, Path home) {
         SecretFile.delete(directory.ready());
+        // A master finds the others in its database.
+        if (!node.master() && !Files.exists(directory.masters())) {
+            throw KnownMasters.missing(directory.masters());
+        }
         Clock clock = Clock.system();
         IdGenerator ids = IdGenerator.secure();
         TaskRunner tasks = new TaskRunner("node");

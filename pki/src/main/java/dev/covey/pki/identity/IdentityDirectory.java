@@ -1,6 +1,5 @@
 package dev.covey.pki.identity;
 
-import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.x509.P256Key;
@@ -63,7 +62,7 @@ public final class IdentityDirectory {
         return loadOrGenerate(serverKey);
     }
 
-    private static P256Key loadOrGenerate(Path file) {
+    private P256Key loadOrGenerate(Path file) {
         return stored(file).orElseGet(() -> {
             P256Key made = P256Key.generate();
             SecretFile.write(file, made.pem());
@@ -73,16 +72,18 @@ public final class IdentityDirectory {
 
     /** Returns the identity, or empty if the node is in no cluster. Throws if it is corrupt. */
     public Optional<NodeIdentity> load() {
-        Optional<String> chain = SecretFile.readText(certificate, PemCodec.MAX_LENGTH);
-        if (chain.isEmpty()) {
-            return Optional.empty();
-        }
-        promoteNextKey(PemCodec.certificates(chain.get()).getFirst());
-        return Optional.of(new NodeIdentity(
-                stored(key).orElseThrow(() -> missing(key)),
-                PemCodec.certificates(chain.get()),
-                TrustBundle.parse(SecretFile.readText(authorities, PemCodec.MAX_LENGTH)
-                        .orElseThrow(() -> missing(authorities)))));
+        return IdentityFile.read(certificate, PemCodec::certificates).map(chain -> {
+            promoteNextKey(chain.getFirst());
+            P256Key own = stored(key).orElseThrow(() -> missing(key));
+            TrustBundle trusted =
+                    IdentityFile.read(authorities, TrustBundle::parse).orElseThrow(() -> missing(authorities));
+            return IdentityFile.parsed(certificate, () -> new NodeIdentity(own, chain, trusted));
+        });
+    }
+
+    /** Returns the identity of a node that is in a cluster. Throws if it is missing or corrupt. */
+    public NodeIdentity require() {
+        return load().orElseThrow(() -> IdentityFile.missing("identity_missing", certificate));
     }
 
     /** Promotes the replacement key once the certificate matches it. */
@@ -119,8 +120,7 @@ public final class IdentityDirectory {
 
     /** Adds the CAs that this node no longer trusts, newest first, as far as a bundle has room for them. */
     public TrustBundle withFormer(TrustBundle trusted) {
-        List<X509Certificate> former = SecretFile.readText(formerAuthorities, PemCodec.MAX_LENGTH)
-                .map(PemCodec::certificates)
+        List<X509Certificate> former = IdentityFile.readIfIntact(formerAuthorities, PemCodec::certificates)
                 .orElse(List.of());
         return new TrustBundle(Stream.concat(trusted.certificates().stream(), former.stream())
                 .distinct()
@@ -144,15 +144,14 @@ public final class IdentityDirectory {
         return signer.map(next::with).orElse(next);
     }
 
-    private static Optional<P256Key> stored(Path file) {
-        return SecretFile.readText(file, PemCodec.MAX_LENGTH).map(P256Key::readPem);
+    /** Only the node's own key cannot be replaced. */
+    private Optional<P256Key> stored(Path file) {
+        return file.equals(key)
+                ? IdentityFile.read(file, P256Key::readPem)
+                : IdentityFile.readIfIntact(file, P256Key::readPem);
     }
 
     private static ProblemException missing(Path file) {
-        return new ProblemException(new Problem.Failed(
-                "identity_incomplete",
-                file
-                        + " is missing next to the node's certificate. Restore the whole data directory, or join"
-                        + " again."));
+        return IdentityFile.missing("identity_incomplete", file);
     }
 }

@@ -22,6 +22,7 @@ import java.util.function.Function;
 public final class MasterKeyFiles {
 
     private static final String LABEL = "COVEY WRAPPED KEY";
+    private static final String UNREADABLE = "master_keys_unreadable";
     private static final String SEAL_PURPOSE = "seal keys";
 
     private final Path authority;
@@ -59,10 +60,13 @@ public final class MasterKeyFiles {
             // Also happens if the first store() crashed after writing only the sealing keys.
             return Optional.empty();
         }
+        byte[] sealed = sealBox.orElseThrow(() -> IdentityFile.missing(UNREADABLE, seal));
         byte[] sealKeys =
-                opened(node, key -> KeyWrap.unwrap(sealBox.orElseThrow(() -> unreadable(seal)), key, SEAL_PURPOSE));
+                IdentityFile.parsed(seal, () -> opened(node, key -> KeyWrap.unwrap(sealed, key, SEAL_PURPOSE)));
         return Optional.of(new MasterKeys(
-                opened(node, key -> CertificateAuthority.unwrap(authorityBox.get(), key, known)),
+                IdentityFile.parsed(
+                        authority,
+                        () -> opened(node, key -> CertificateAuthority.unwrap(authorityBox.get(), key, known))),
                 SealKeys.parse(new String(sealKeys, StandardCharsets.UTF_8))));
     }
 
@@ -77,6 +81,11 @@ public final class MasterKeyFiles {
         return opening.apply(keys.getLast());
     }
 
+    /** Returns the error for a master that has no keys. */
+    public ProblemException missing() {
+        return IdentityFile.missing("master_keys_missing", authority);
+    }
+
     /** Deletes the keys when the node is no longer a master. */
     public void wipe() {
         SecretFile.delete(authority);
@@ -88,23 +97,12 @@ public final class MasterKeyFiles {
     }
 
     private static Optional<byte[]> read(Path file) {
-        return SecretFile.readText(file, PemCodec.MAX_LENGTH).map(text -> only(file, text));
-    }
-
-    private static byte[] only(Path file, String text) {
-        List<byte[]> blocks = PemCodec.blocks(text, LABEL);
-        if (blocks.size() != 1) {
-            throw unreadable(file);
-        }
-        return blocks.getFirst();
-    }
-
-    private static ProblemException unreadable(Path file) {
-        return new ProblemException(new Problem.Failed(
-                "master_keys_unreadable",
-                "The wrapped key in "
-                        + file
-                        + " is missing or changed. Restore the data directory from a backup, or join this master"
-                        + " again."));
+        return IdentityFile.read(file, text -> {
+            List<byte[]> blocks = PemCodec.blocks(text, LABEL);
+            if (blocks.size() != 1) {
+                throw new ProblemException(new Problem.Failed(UNREADABLE, "It holds no wrapped key."));
+            }
+            return blocks.getFirst();
+        });
     }
 }
