@@ -144,7 +144,7 @@ func (h trackedOutbound) Dispatch(ctx context.Context, link *transport.Link) {
 	handler := t.exits.guard(h.Handler)
 	if _, isUser := userOf(ctx); isUser && lastOutbound(ctx).Target.Network == net.Network_UDP {
 		handler = udpRouter{handler, h.all}
-	} else if needsLateName(ctx, t.exits) {
+	} else if needsLateName(ctx) {
 		handler = h.all.routeByLateName(ctx, link, handler)
 	}
 	if handler == nil {

@@ -15,18 +15,16 @@ import (
 )
 
 // silenceTimeout is how long a client may still speak first after Xray's sniffer has waited 200 ms.
-const silenceTimeout = 300 * time.Millisecond
+const silenceTimeout = 150 * time.Millisecond
 
-// needsLateName says whether Xray's sniffer has found nothing, although an exit or the address
-// family depends on the name. That is checked only on the web's ports, where clients send a name.
-func needsLateName(ctx context.Context, e *exits) bool {
-	in, content := session.InboundFromContext(ctx), session.ContentFromContext(ctx)
-	to := lastOutbound(ctx).Target
-	if in == nil || content == nil || !content.SniffingRequest.Enabled || content.Protocol != "" ||
-		to.Network != net.Network_TCP || !to.Address.Family().IsIP() || to.Port != 80 && to.Port != 443 {
-		return false
-	}
-	return e.idleTimeout(in.Tag) != 0 || isUnroutable(to.Address.IP())
+// needsLateName says whether Xray's sniffer has found nothing, although an exit, a blocking rule or
+// the address family depends on the name. That is checked only on the web's ports, where clients
+// send a name.
+func needsLateName(ctx context.Context) bool {
+	_, isUser := userOf(ctx)
+	content, to := session.ContentFromContext(ctx), lastOutbound(ctx).Target
+	return isUser && content != nil && content.SniffingRequest.Enabled && content.Protocol == "" &&
+		to.Network == net.Network_TCP && to.Address.Family().IsIP() && (to.Port == 80 || to.Port == 443)
 }
 
 // routeByLateName goes on where Xray's sniffer gave up. It returns nil if no outbound is found.

@@ -49,6 +49,8 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
             "The VPN core keeps running and open connections stay, except with gRPC, XHTTP and Hysteria2. After this change,"
                     + " apps must refresh their subscription to open new ones.";
 
+    private static final String BLOCKING_RESTARTS =
+            "With XHTTP and Hysteria2, users reconnect when an inbound starts or stops blocking. Hysteria2 apps take up to 30 s.";
     private static final String HOP_PORTS =
             "Open the hops' ports on {hops} in the providers' firewalls; 'covey inbound show' lists them.";
 
@@ -108,6 +110,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                 .note("update", OPENED, "allowedNetworks")
                 .note("update", REFRESH, "port", "masquerade", "path", "serverNames", "xhttpExtra", "salamander")
                 .note("update", "An advertised address that names a fingerprint of its own keeps that.", "fingerprint")
+                .note("update", BLOCKING_RESTARTS, "blockedDomains", "blockTorrents")
                 .note("create", HOP_PORTS, "hops")
                 .note("update", HOP_PORTS, "hops")
                 .labelSwitch("probes", "Have workers probe it (the default), or offer it unchecked.")
