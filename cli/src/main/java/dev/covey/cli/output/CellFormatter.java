@@ -100,7 +100,7 @@ public final class CellFormatter {
         }
         return unit == 0
                 ? bytes + " B"
-                : String.format(Locale.ROOT, value < 10 ? "%.1f %s" : "%.0f %s", value, UNITS[unit]);
+                : String.format(Locale.ROOT, "%.1f %s", value, UNITS[unit]).replaceFirst("(?<=[0-9]{2})\\.0 ", " ");
     }
 
     /** Formats a size of memory or disk with a binary unit, such as {@code 2 GiB}. */

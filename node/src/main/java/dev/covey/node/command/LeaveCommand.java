@@ -40,7 +40,7 @@ final class LeaveCommand implements Runnable {
             description = "Skip the confirmation.")
     boolean yes;
 
-    @Option(names = "--force", description = "Proceed even if this lowers fault tolerance.")
+    @Option(names = "--force", description = "Proceed even if this lowers fault tolerance, or ends subscription URLs.")
     boolean force;
 
     @Override

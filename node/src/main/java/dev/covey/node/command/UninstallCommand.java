@@ -35,7 +35,9 @@ final class UninstallCommand implements Runnable {
     @Override
     public void run() {
         if (!yes) {
-            throw new CliException(ExitCode.USAGE, "This deletes the node and its keys. Add --yes to confirm.");
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "This deletes the node and its keys without asking the cluster. If it is still a member, run 'covey leave' first, which says who depends on it. Add --yes to confirm.");
         }
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         Path home = InstallDirectory.find();

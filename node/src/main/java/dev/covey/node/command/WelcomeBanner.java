@@ -116,6 +116,11 @@ final class WelcomeBanner {
         } else if (!link.isEmpty()) {
             row("link", "Share link", link);
         }
+        if (links.hasAddressWarning()) {
+            lines(
+                    INDENT
+                            + "Before you hand out URLs, give the cluster a name, so that it can move: covey cluster update --subscription-urls");
+        }
     }
 
     /** Apps fetch a subscription only from a server whose certificate they trust. */

@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Asks the active master to take this node out of its cluster. */
@@ -26,13 +27,17 @@ public final class LeaveClient {
     /**
      * Blocks until the cluster has removed this node.
      *
-     * @param forced leave even if this reduces fault tolerance
+     * @param forced leave even if this reduces fault tolerance, or ends an address that users depend on
      */
     public void ask(boolean forced) {
         List<String> faults = new ArrayList<>();
         for (KnownMasters.Known master : masters.all()) {
             try {
-                HttpResponse<byte[]> answer = masters.send(master, "POST", "/v1/leave" + (forced ? "?force=true" : ""));
+                HttpResponse<byte[]> answer = masters.send(
+                        master,
+                        "POST",
+                        "/v1/leave"
+                                + (forced ? "?force=true&%s=true".formatted(Problem.DestroysData.CONFIRMATION) : ""));
                 if (answer.statusCode() < 300) {
                     return;
                 }
@@ -53,6 +58,14 @@ public final class LeaveClient {
     }
 
     private static ProblemException refused(JsonNode problem) {
+        if (problem.path("code").asString("").equals(Problem.DestroysData.CODE)) {
+            String losses = problem.path("destroys")
+                    .valueStream()
+                    .map(loss -> loss.asString(""))
+                    .collect(Collectors.joining(" "));
+            return new ProblemException(
+                    new Problem.Conflict(Problem.DestroysData.CODE, losses + " To leave anyway, add --force."));
+        }
         return new ProblemException(new Problem.Conflict(
                 problem.path("code").asString("refused"),
                 problem.path("detail").asString("The master refused without a reason.")));

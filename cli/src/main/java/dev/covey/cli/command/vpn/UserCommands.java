@@ -72,6 +72,13 @@ public final class UserCommands {
                                         .text("LAST 7 DAYS", each.recentUsersJson()))
                                 .toList(),
                         "No user has fetched a subscription yet.");
+        if (!options.output().isMachineReadable()
+                && all.items().stream()
+                        .anyMatch(each -> each.url().matches("https?://[0-9.]+([:/].*)?|https?://\\[.*"))) {
+            options.output()
+                    .note(
+                            "A URL with an IP address ends with that server. Publish a name with 'covey cluster update --subscription-urls'.");
+        }
     }
 
     @Command(name = "export-csv", description = "Prints users as CSV, without their subscription URLs.")

@@ -6,6 +6,7 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.cluster.SubscriptionUrl;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A request for a path under {@code /sub/TOKEN}. All its fields are untrusted.
@@ -33,6 +34,10 @@ public record SubscriptionRequest(
         String path) {
 
     private static final int MAX_HOST_LENGTH = 260;
+
+    /** A messenger fetches the new URL that a seller sends to a user, whose app has not moved yet. */
+    private static final Pattern LINK_PREVIEW =
+            Pattern.compile("(?i)bot\\b|preview|whatsapp|facebookexternalhit|vkshare|viber");
 
     /** A request to one of Covey's own subscription URLs that asks for no language. */
     public SubscriptionRequest(
@@ -67,9 +72,13 @@ public record SubscriptionRequest(
                 token, itsFormat, accept, itsUserAgent, host, device, Optional.of(link), route, acceptLanguage, path);
     }
 
-    /** Returns the URL without anything secret. A panel's path may hold a part of its token, so that is left out. */
+    /**
+     * Returns the URL without anything secret. A panel's path may hold a part of its token, so that is left out. Empty
+     * for a link preview.
+     */
     Optional<FetchAddress> address() {
-        return host.map(name -> DisplayNames.prefix(name.toLowerCase(Locale.ROOT), MAX_HOST_LENGTH))
+        return host.filter(_ -> !LINK_PREVIEW.matcher(userAgent.orElse("")).find())
+                .map(name -> DisplayNames.prefix(name.toLowerCase(Locale.ROOT), MAX_HOST_LENGTH))
                 .map(name -> importedUrl
                         .map(link -> new FetchAddress(link.url().replaceFirst("://.*", "://") + name, true, ""))
                         .orElseGet(() -> new FetchAddress("https://" + name + path, false, "")));

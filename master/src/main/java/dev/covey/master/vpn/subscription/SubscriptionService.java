@@ -167,7 +167,7 @@ public final class SubscriptionService {
                 SubscriptionHeaders.page(
                         profile,
                         SubscriptionPage.html(
-                                profile, messages, request.userAgent().orElse("")));
+                                profile, messages, request.userAgent().orElse(""), request.host()));
             case RequestedFormat.File(SubscriptionFormat format) ->
                 SubscriptionHeaders.forDevice(
                         request.route()

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Renders the subscription page as one self-contained HTML file without scripts. */
 public final class SubscriptionPage {
@@ -43,12 +45,16 @@ public final class SubscriptionPage {
         return profile.branding().logo().isEmpty() ? POLICY : POLICY + "; img-src data:";
     }
 
-    /** The page of a subscription, as HTML 5 in UTF-8. The apps for the device of this User-Agent come first. */
-    public static String html(SubscriptionProfile profile, MessageCatalog messages, String userAgent) {
-        return new SubscriptionPage(messages, VisitorDevice.of(userAgent)).render(profile);
+    /**
+     * The page of a subscription, as HTML 5 in UTF-8. The apps for the device of this User-Agent come first. A visitor
+     * at a former host is asked to add the subscription again.
+     */
+    public static String html(
+            SubscriptionProfile profile, MessageCatalog messages, String userAgent, Optional<String> host) {
+        return new SubscriptionPage(messages, VisitorDevice.of(userAgent)).render(profile, host);
     }
 
-    private String render(SubscriptionProfile profile) {
+    private String render(SubscriptionProfile profile, Optional<String> host) {
         page.append("<!doctype html>\n<html lang=\"").append(messages.language());
         page.append("\" dir=\"").append(messages.direction()).append("\">\n<head>\n<meta charset=\"utf-8\">\n");
         page.append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
@@ -61,6 +67,11 @@ public final class SubscriptionPage {
         if (profile.entries().getFirst() instanceof Notice notice) {
             page.append("<p class=\"notice\">").append(escaped(notice.name())).append("</p>\n");
         } else {
+            if (host.filter(name -> !isPublished(profile, name)).isPresent()) {
+                page.append("<p class=\"notice\">")
+                        .append(text("subscription.moved"))
+                        .append("</p>\n");
+            }
             subscription(profile);
             // Share links would bypass the device limit.
             if (!profile.details().limitsDevices()) {
@@ -73,6 +84,13 @@ public final class SubscriptionPage {
             support(profile.supportUrl());
         }
         return page.append("</main>\n</body>\n</html>\n").toString();
+    }
+
+    /** Ports do not count, because a proxy may change them. */
+    private static boolean isPublished(SubscriptionProfile profile, String host) {
+        String name = "(?i)https?://" + Pattern.quote(host.replaceFirst(":[0-9]+$", "")) + "[:/].*";
+        return Stream.concat(Stream.of(profile.url()), profile.urls().alternatives().stream())
+                .anyMatch(url -> url.matches(name));
     }
 
     private void header(SubscriptionProfile profile) {
@@ -137,11 +155,12 @@ public final class SubscriptionPage {
     private void subscription(SubscriptionProfile profile) {
         page.append("<section>\n<h2>").append(text("subscription.title")).append("</h2>\n");
         page.append("<p>").append(text("subscription.hint")).append("</p>\n");
-        code(profile.url());
         if (profile.details().limitsDevices()) {
             page.append("<p>").append(text("subscription.deviceId")).append("</p>\n");
         }
+        // A device cannot scan its own screen.
         apps(profile);
+        code(profile.url());
         page.append("</section>\n");
     }
 

@@ -13,12 +13,14 @@ import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.UserStatus.State;
 import dev.covey.pki.Sha256Digests;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +47,7 @@ class SubscriptionPageTest {
     }
 
     private static String html(SubscriptionProfile profile) {
-        return SubscriptionPage.html(profile, MessageCatalog.ENGLISH, "");
+        return SubscriptionPage.html(profile, MessageCatalog.ENGLISH, "", Optional.empty());
     }
 
     private static ProfileEntry server(String name) {
@@ -61,7 +63,8 @@ class SubscriptionPageTest {
             Mozilla/5.0 (Windows NT 10.0; Win64; x64) Firefox/127        | clash-verge   | v2rayNG
             """)
     void theAppsForTheVisitorsDeviceComeFirstWithLinksToInstallThem(String browser, String install, String other) {
-        String[] parts = SubscriptionPage.html(profile("VPN", "", server("Berlin")), MessageCatalog.ENGLISH, browser)
+        String[] parts = SubscriptionPage.html(
+                        profile("VPN", "", server("Berlin")), MessageCatalog.ENGLISH, browser, Optional.empty())
                 .split("Apps for other devices");
 
         assertThat(parts[0]).contains(install, "lang=ru\">Русский").doesNotContain(other);
@@ -128,5 +131,15 @@ class SubscriptionPageTest {
                     Pattern.compile("</" + tag + ">").matcher(html).results().count();
             assertThat(opened).as(tag).isEqualTo(closed).isPositive();
         }
+    }
+
+    @Test
+    void aVisitorAtAFormerAddressIsAskedToAddTheSubscriptionAgain() {
+        var profile = profile("VPN", "", server("Berlin"));
+        Function<String, String> at =
+                host -> SubscriptionPage.html(profile, MessageCatalog.ENGLISH, "", Optional.of(host));
+
+        assertThat(at.apply("192.0.2.99:8443")).contains("has a new address");
+        assertThat(at.apply(URI.create(profile.url()).getAuthority())).doesNotContain("has a new address");
     }
 }
