@@ -80,7 +80,8 @@ public final class GuestLab {
         }
     }
 
-    private LabHost host(String name) {
+    /** Boots another machine that is prepared for guests, without a node. */
+    public LabHost host(String name) {
         LabHost host = machines.host(name, numbers.size() + 1, conditions);
         numbers.put(host, numbers.size() + 1);
         if (systemd) {
