@@ -3,13 +3,20 @@ package dev.covey.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.master.vpn.addresses.FetchAddress;
+import dev.covey.master.vpn.addresses.LastFetch;
+import dev.covey.master.wiring.ApiFixture;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.vpn.ImportReport;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -209,5 +216,26 @@ final class ImportedLocationsTest {
                 new ImportOptions("old", List.of(nodes), List.of(), List.of(), Optional.of(false), false));
         assertThat(report.hasRefusals()).as(report::toString).isFalse();
         return report;
+    }
+
+    @Test
+    void endingAnImportedUrlThatUsersFetchNeedsAConfirmation() {
+        run("w1");
+        String panel = ImportClient.path("panels", "old");
+        cluster.api.patch(panel, Map.of("enabled", true, "urls", List.of("https://old.example:8000/sub")));
+        var resources = new Resources(cluster.fixture.store.view());
+        var address = new FetchAddress("https://old.example:8000", true, ApiFixture.NODE);
+        new ResourceSeeder(cluster.fixture.store)
+                .commit(new TransactionBuilder(resources.view())
+                        .put(
+                                "sf/" + resources.find(VpnKinds.USER, "anna").id(),
+                                new LastFetch(address, Instant.EPOCH)));
+
+        for (var change :
+                List.of(Map.of("urls", List.of("https://old.example:8001/sub")), Map.of("nodes", List.of("w2")))) {
+            assertThatThrownBy(() -> cluster.api.patch(panel, change)).hasMessageContaining("1 user last fetched");
+        }
+        assertThat(cluster.api.delete(panel + "?plan=true").json().toString()).contains("1 user last fetched");
+        cluster.api.patch(panel, Map.of("enabled", false));
     }
 }

@@ -256,7 +256,8 @@ final class NodeOptions {
         JsonNode there = client.get(path).json();
         asked.properties().removeIf(field -> field.getValue().equals(there.get(field.getKey())));
         if (!asked.isEmpty()) {
-            client.patch(path, asked);
+            // The option is the confirmation. A refusal would keep the node from starting.
+            client.confirmingWith(_ -> {}).patch(path, asked);
         }
     }
 

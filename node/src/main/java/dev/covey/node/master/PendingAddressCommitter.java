@@ -49,7 +49,10 @@ record PendingAddressCommitter(PendingAddresses pending, Supplier<Optional<Resou
                                 Api.UpdateNodeRequest.Link.of(Json.tree(link).removeNulls()))
                         .toList());
         try {
-            api.client().patch("/v1/clusters/self/nodes/" + change.node(), body);
+            // The machine has moved already, and nobody is there to confirm what that ends.
+            api.client()
+                    .confirmingWith(losses -> losses.forEach(loss -> LOG.warn("{}", loss)))
+                    .patch("/v1/clusters/self/nodes/" + change.node(), body);
         } catch (CliException e) {
             LOG.warn("cannot save the new addresses of node {} yet: {}", change.node(), e.getMessage());
         }

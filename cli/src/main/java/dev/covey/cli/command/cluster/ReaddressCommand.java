@@ -3,6 +3,7 @@ package dev.covey.cli.command.cluster;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.command.ApiRequests;
+import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.model.json.Json;
 import picocli.CommandLine.Command;
@@ -31,6 +32,9 @@ public class ReaddressCommand implements Runnable {
     @Mixin
     protected LinkOptions links = new LinkOptions();
 
+    @Mixin
+    ConfirmOption confirm = new ConfirmOption();
+
     @Override
     public void run() {
         Api.UpdateNodeRequest body = new Api.UpdateNodeRequest()
@@ -38,7 +42,7 @@ public class ReaddressCommand implements Runnable {
                         .map(link ->
                                 Api.UpdateNodeRequest.Link.of(Json.tree(link).removeNulls()))
                         .toList());
-        ApiReply changed = options.client().patch(ApiRequests.of(NodeCommands.ALL, node), body);
+        ApiReply changed = confirm.client(options).patch(ApiRequests.of(NodeCommands.ALL, node), body);
         options.output().done(changed, "Node '" + node + "' has its new addresses.");
     }
 }

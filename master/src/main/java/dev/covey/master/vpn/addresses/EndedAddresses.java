@@ -8,6 +8,7 @@ import dev.covey.model.cluster.SubscriptionUrl;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.net.HostLiterals;
+import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 public record EndedAddresses(Resources before, Resources after) {
 
     /**
-     * Ask before a node or a setting of the cluster goes. They read the users only if something that matters changes.
+     * Ask before a node, an imported panel or a setting of the cluster goes. They read the users only if something that
+     * matters changes.
      */
     public static final List<DataLossRule> RULES = List.of(
             new DataLossRule(
@@ -34,12 +36,24 @@ public record EndedAddresses(Resources before, Resources after) {
                     CoreKinds.CLUSTER,
                     (_, before, after) -> published(before).equals(published(after))
                             ? Stream.empty()
+                            : new EndedAddresses(before, after).sentences()),
+            new DataLossRule(
+                    VpnKinds.PANEL,
+                    (id, before, after) -> served(before, id).equals(served(after, id))
+                            ? Stream.empty()
                             : new EndedAddresses(before, after).sentences()));
 
     private static final int MAX_SENTENCES = 5;
 
     private static Optional<List<Object>> reach(Resources resources, String node) {
-        return node(resources, node).map(spec -> List.of(spec.publicAddress(), spec.master()));
+        return node(resources, node).map(spec -> List.of(spec.publicAddress(), spec.links(), spec.master()));
+    }
+
+    /** A panel that is stopped hands its addresses back to the original, so that ends none of them. */
+    private static Optional<List<Object>> served(Resources resources, String panel) {
+        return resources
+                .getIfReadable(VpnKinds.PANEL, panel)
+                .map(found -> List.of(found.spec().urls(), found.spec().nodes()));
     }
 
     private static List<Object> published(Resources resources) {
@@ -110,12 +124,15 @@ public record EndedAddresses(Resources before, Resources after) {
         return next.isEmpty()
                 || (url.names(old)
                         && (!HostLiterals.isAddress(url.server().host())
-                                || HostLiterals.isAddress(next.get().publicAddress())));
+                                || HostLiterals.isAddress(next.get().publicAddress())
+                                || !old.links().equals(next.get().links())));
     }
 
     private Optional<String> endsSetting(FetchAddress address, SubscriptionUrl url) {
         if (address.imported()) {
-            return Optional.empty();
+            return Optional.of(
+                            "Keep the panel with this URL and this node, and publish the new URL with 'covey cluster update --subscription-urls'.")
+                    .filter(_ -> importedAt(before, address) && !importedAt(after, address));
         }
         int port = url.server().port();
         boolean ownPort = hasOwnPort(before, address, port);
@@ -129,6 +146,27 @@ public record EndedAddresses(Resources before, Resources after) {
                         && !after.exposure().paths().contains(url.path())
                 ? Optional.of("Keep the old URL in the list of subscription URLs, after the new one.")
                 : Optional.empty();
+    }
+
+    private static boolean importedAt(Resources resources, FetchAddress address) {
+        boolean tls = address.url().startsWith("https:");
+        // Parsing takes the port of HTTPS as the default.
+        int port = tls || address.url().matches(".*:[0-9]+")
+                ? address.parsed().orElseThrow().server().port()
+                : 80;
+        return resources.stream(VpnKinds.PANEL)
+                .map(Resource::spec)
+                .filter(panel -> panel.enabled()
+                        && resources
+                                .getIfReadable(CoreKinds.NODE, address.node())
+                                .map(panel::answeredBy)
+                                .orElse(true))
+                .flatMap(panel -> panel.addresses().stream())
+                .anyMatch(url -> url.tls() == tls
+                        && url.port() == port
+                        && address.parsed()
+                                .filter(parts -> url.hasHost(parts.server().host()))
+                                .isPresent());
     }
 
     private static boolean hasOwnPort(Resources resources, FetchAddress address, int port) {
