@@ -1,5 +1,6 @@
 package dev.covey.model.vpn;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param signingSecrets the sealed secrets with which the panel signed tokens, one per line
  * @param indexKey the sealed key of the digests by which its users are found
  */
+@Copyable
 public record PanelSpec(
         Software software,
         boolean enabled,
@@ -36,7 +38,7 @@ public record PanelSpec(
         SealedSecret signingSecrets,
         Optional<Certificate> certificate,
         SealedSecret indexKey)
-        implements ResourceSpec, Claimant {
+        implements ResourceSpec, Claimant, PanelSpecBuilder.With {
     /** The program that issued the imported subscription URLs. It determines their tokens and suffixes. */
     public enum Software {
         MARZBAN,

@@ -148,6 +148,10 @@ public record PanelKind(StoreSealer seals) {
                         .delete(PanelIndex.userRow(
                                 panel.id(), user.spec().imported().orElseThrow().id())));
         if (!builder.isEmpty()) {
+            // The URLs end with the first step, so that this step is the one that needs a confirmation.
+            if (!panel.spec().urls().isEmpty()) {
+                builder.update(panel, panel.spec().withUrls(List.of()));
+            }
             return change.plan("name " + panel.name()).partial();
         }
         String prefix = PanelIndex.prefix(panel.id());

@@ -158,7 +158,7 @@ final class ImportedUsersTest {
                 .flatMap(name -> user(name, "/imported/secrets"))
                 .containsExactly("0", "0", "1", "0");
 
-        assertThat(root.delete(SELF + "/panels/old").status()).isEqualTo(204);
+        assertThat(root.delete(SELF + "/panels/old?destroyData=true").status()).isEqualTo(204);
         assertThat(user("retire-link", "/usedBytes", "/imported/id")).containsExactly("3", "");
         assertThat(fixture.store.view().list("x/panel/")).isEmpty();
     }
