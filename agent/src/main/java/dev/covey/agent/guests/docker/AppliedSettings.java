@@ -1,12 +1,12 @@
 package dev.covey.agent.guests.docker;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.PortItem;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -83,11 +83,15 @@ record AppliedSettings(Path directory) {
         return applied.orElse(instance);
     }
 
+    /** A damaged record counts as lost. Otherwise it would name another image, and the disk would be discarded. */
     Optional<InstanceItem> find(String instance) throws InstanceException {
         try {
             Optional<byte[]> bytes = SecretFile.read(directory.resolve(instance), MAX_BYTES);
-            return bytes.isEmpty() ? Optional.empty() : Optional.of(InstanceItem.parseFrom(bytes.get()));
-        } catch (IOException | ProblemException e) {
+            return Optional.of(InstanceItem.parseFrom(bytes.orElse(new byte[0])))
+                    .filter(applied -> applied.getId().equals(instance));
+        } catch (InvalidProtocolBufferException _) {
+            return Optional.empty();
+        } catch (ProblemException e) {
             throw new InstanceException(e);
         }
     }

@@ -481,11 +481,15 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public void start(InstanceItem instance) throws InstanceException {
         sizes.forget(instance.getId());
+        InstanceItem created = applied.find(instance.getId()).orElse(instance);
         access.call("to start the container", docker -> {
             starting.incrementAndGet();
             try {
                 var _ = loadProfile(docker);
                 disks.prepareStart(instance);
+                // The engine does not say which file is missing if it cannot mount one.
+                networks.restoreHostsFile(created);
+                mounts.secrets().write(created);
                 fillVolumes(instance);
                 boolean mapped = UserNamespaces.has(docker, instance.getId());
                 mounts.archives().assignOwners(instance, mapped ? ContainerIds.FIRST : 0);

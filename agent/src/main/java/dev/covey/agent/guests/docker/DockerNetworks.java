@@ -66,6 +66,13 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
                 .put("IPv4Address", attachment.getAddress());
     }
 
+    /** Writes the hosts file of a container's network again if it is missing. */
+    void restoreHostsFile(InstanceItem instance) throws IOException {
+        if (instance.hasNetwork()) {
+            files.file(BridgeNames.name(node, instance.getNetwork().getNetwork()));
+        }
+    }
+
     /**
      * Configures a new container that is in no network. It does not join the engine's default bridge, where the filter
      * could not tell it from the administrator's own containers.

@@ -18,7 +18,10 @@ import java.util.List;
  */
 record SecretMounts(Path directory) {
 
-    /** Replaces the files of a container that is about to be created, and returns their read-only bind mounts. */
+    /**
+     * Replaces the files of a container that is about to be created or started, and returns their read-only bind
+     * mounts.
+     */
     List<String> write(InstanceItem instance) throws IOException {
         erase(instance.getId());
         List<String> binds = new ArrayList<>();

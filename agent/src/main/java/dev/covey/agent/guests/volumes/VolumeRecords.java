@@ -29,15 +29,20 @@ record VolumeRecords(Path directory) {
 
     /** Remembers the copy's pool, to delete the copy when no assignment names it any more. */
     void rememberPool(PoolItem pool) throws IOException {
-        if (!Files.exists(directory.resolve("pool"))) {
+        if (pool().filter(known -> known.getId().equals(pool.getId())).isEmpty()) {
             SecretFile.ensurePrivateDirectory(directory);
             SecretFile.write(directory.resolve("pool"), pool.toByteArray());
         }
     }
 
+    /** A damaged record counts as lost. */
     Optional<PoolItem> pool() throws IOException {
         Optional<byte[]> bytes = SecretFile.read(directory.resolve("pool"), MAX_RECORD_BYTES);
-        return bytes.isEmpty() ? Optional.empty() : Optional.of(PoolItem.parseFrom(bytes.get()));
+        try {
+            return bytes.isEmpty() ? Optional.empty() : Optional.of(PoolItem.parseFrom(bytes.get()));
+        } catch (InvalidProtocolBufferException _) {
+            return Optional.empty();
+        }
     }
 
     /**
