@@ -6,6 +6,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.guests.GuestInterface;
 import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.MachineSettings;
+import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.json.EnumNames;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ public final class ProxmoxPlan {
     private static final int FIRST_CARD_SLOT = 18;
 
     private static final int CARDS_WITH_SLOTS = 6;
+    private static final String TOO_MANY_DISKS = "It has more disks than an instance can have on that bus.";
 
     /** The settings whose fate does not depend on their values, by patterns of their names. */
     private static final List<SettingVerdict> FIXED = List.of(
@@ -74,7 +76,7 @@ public final class ProxmoxPlan {
                     "ci[a-z]+|ipconfig\\d+|nameserver|searchdomain|sshkeys",
                     "",
                     SettingVerdict.Outcome.CHANGED,
-                    "There is no cloud-init drive. The guest keeps what cloud-init has configured."),
+                    "The guest keeps what its cloud-init drive says now. Change it inside the guest from now on."),
             new SettingVerdict(
                     "unused\\d+",
                     "",
@@ -104,6 +106,7 @@ public final class ProxmoxPlan {
     private final Map<Integer, GuestInterface> cards = new TreeMap<>();
     private final Api.CreateInstanceRequest request = new Api.CreateInstanceRequest();
     private Optional<ProxmoxDisk> firmwareVariables = Optional.empty();
+    private Optional<ProxmoxDisk> cloudInitDrive = Optional.empty();
 
     /**
      * Makes the plan.
@@ -292,18 +295,17 @@ public final class ProxmoxPlan {
 
     private void disk(String key, Map<String, String> properties) {
         String volume = ProxmoxDisk.volume(properties);
-        if (volume.matches(".*[:/]vm-\\d+-cloudinit(\\.\\w+)?|.*:cloudinit")) {
-            changed(key, "There is no cloud-init drive. The guest keeps what cloud-init has configured.");
+        if (volume.matches("[A-Za-z][\\w.-]*:(\\d+/)?vm-\\d+-cloudinit(\\.\\w+)?")) {
+            cloudInitDrive = Optional.of(ProxmoxDisk.of(key, properties));
+            changed(key, "The cloud-init drive becomes the last disk, so that the guest keeps its identity.");
         } else if ("cdrom".equals(properties.get("media")) || volume.matches("none|cdrom")) {
             changed(key, "The CD drive is left out. 'covey instance update --image' inserts an ISO.");
         } else if (!volume.matches("[A-Za-z][\\w.-]*:[^\\s]+")) {
             add(key, SettingVerdict.Outcome.REFUSED, "It is a device of the host. 'covey volume import' can copy it.");
         } else {
             ProxmoxDisk disk = ProxmoxDisk.of(key, properties);
-            if (disks.size() == InstanceOptions.MAX_VOLUMES
-                    || disks.stream().filter(other -> other.bus() == disk.bus()).count()
-                            == disk.bus().maxDisks()) {
-                blockedUnless(key, false, "It has more disks than an instance can have on that bus.");
+            if (!hasRoomOn(disk.bus())) {
+                blockedUnless(key, false, TOO_MANY_DISKS);
                 return;
             }
             disks.add(disk);
@@ -378,7 +380,27 @@ public final class ProxmoxPlan {
                 });
         if (disks.isEmpty()) {
             obstacles.add("It has no disk to boot from.");
+        } else {
+            cloudInitDrive.ifPresent(this::addCloudInitDrive);
         }
+    }
+
+    /**
+     * Without its drive, cloud-init can take the guest for a new one, and replace its host keys and addresses. It finds
+     * the drive by its label, on any bus that the guest has a driver for.
+     */
+    private void addCloudInitDrive(ProxmoxDisk drive) {
+        DiskBus bus = disks.getFirst().bus();
+        if (hasRoomOn(bus)) {
+            disks.add(new ProxmoxDisk(drive.key(), drive.volume(), drive.format(), bus, "cloudinit"));
+        } else {
+            obstacles.add(TOO_MANY_DISKS);
+        }
+    }
+
+    private boolean hasRoomOn(DiskBus bus) {
+        return disks.size() < InstanceOptions.MAX_VOLUMES
+                && disks.stream().filter(other -> other.bus() == bus).count() < bus.maxDisks();
     }
 
     /** Returns one verdict for each setting and each snapshot, in the order of the file. */

@@ -202,18 +202,19 @@ final class GuestImportTest {
                 printf '\\007\\0\\0\\0in the firmware' >/tmp/value; cp /tmp/value %4$s
                 sha256sum /etc/ssh/ssh_host_* /etc/network/interfaces.d/* >/root/sums; poweroff
                 END
-                genisoimage -quiet -volid cidata -joliet -rock -output seed.iso meta-data user-data network-config
+                genisoimage -quiet -volid cidata -joliet -rock -output vm-100-cloudinit *-data network-config
                 qemu-system-x86_64 -m 512 -nodefaults -display none -serial file:serial.log -uuid %3$s \\
                     -drive if=pflash,format=raw,readonly=on,file=/usr/share/OVMF/OVMF_CODE_4M.fd \\
                     -drive if=pflash,format=raw,file=vm-100-disk-2 -device virtio-rng-pci -device virtio-scsi-pci \\
                     -drive if=none,id=a,file=vm-100-disk-0.qcow2 -device scsi-hd,drive=a,bootindex=1 \\
                     -drive if=none,id=b,format=raw,file=vm-100-disk-1 -device virtio-blk-pci,drive=b,serial=data \\
-                    -drive if=none,id=c,media=cdrom,file=seed.iso -device scsi-cd,drive=c \\
+                    -drive if=none,id=c,media=cdrom,format=raw,file=vm-100-cloudinit -device scsi-cd,drive=c \\
                     -nic user,model=virtio,restrict=on,mac=%2$s
                 cat >/etc/pve/qemu-server/100.conf <<'END'
                 bios: ovmf
                 boot: order=scsi0
                 efidisk0: local:vm-100-disk-2,efitype=4m
+                ide2: local:vm-100-cloudinit,media=cdrom
                 memory: 512
                 name: shop
                 net0: virtio=%2$s,bridge=vmbr0,tag=20
