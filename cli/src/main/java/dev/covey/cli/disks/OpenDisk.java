@@ -31,15 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenDisk implements AutoCloseable {
 
-    /** The server ends with its input, also if this program is killed. */
-    private static final String SERVE = """
-            umask 077
-            qemu-nbd --read-only --format=%1$s --socket=%2$s -- %3$s &
-            while [ ! -S %2$s ]; do kill -0 $! 2>/dev/null || exit 1; sleep 0.1; done
-            echo
-            cat >/dev/null
-            kill $! 2>/dev/null""";
-
     private static final Pattern EXTENT =
             Pattern.compile("\"start\": (\\d+), \"length\": (\\d+),.*\"zero\": (true|false)");
     private static final int GREETING_BYTES = 18;
@@ -106,7 +97,14 @@ public final class OpenDisk implements AutoCloseable {
         String remote = source.host().equals(SourceHost.LOCAL)
                 ? socket.toString()
                 : "/tmp/covey-%s.sock".formatted(UUID.randomUUID());
-        String script = SERVE.formatted(
+        // The server ends with its input, also if this program is killed.
+        String script = """
+                umask 077
+                qemu-nbd --read-only --format=%1$s --socket=%2$s -- %3$s &
+                while [ ! -S %2$s ]; do kill -0 $! 2>/dev/null || exit 1; sleep 0.1; done
+                echo
+                cat >/dev/null
+                kill $! 2>/dev/null""".formatted(
                 SourceHost.quoted(source.format()), SourceHost.quoted(remote), SourceHost.quoted(source.path()));
         RunningProgram server = opened.add(source.host()
                 .script(script, "-L", socket + ":" + remote)

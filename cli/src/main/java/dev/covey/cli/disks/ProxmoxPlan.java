@@ -369,7 +369,7 @@ public final class ProxmoxPlan {
                 .split(";", -1)));
         order.add(config.get("bootdisk"));
         disks.sort(Comparator.comparing((ProxmoxDisk disk) -> disk.key().replaceAll("\\d", ""))
-                .thenComparing(disk -> disk.key().length())
+                .thenComparingInt(disk -> disk.key().length())
                 .thenComparing(ProxmoxDisk::key));
         order.stream()
                 .flatMap(key -> disks.stream().filter(disk -> disk.key().equals(key)))

@@ -46,7 +46,7 @@ final class GuestImportTest {
                     sys.exit(print(struct.unpack_from('H', extra[0][2], 16)[0], frame[6:12].hex(':')))
             """;
 
-    private record Hosts(GuestLab lab, LabHost other, LabHost proxmox) {}
+    record Hosts(GuestLab lab, LabHost other, LabHost proxmox) {}
 
     @RegisterExtension
     static final ClassCluster<Hosts> CLUSTER = new ClassCluster<>(machines -> {
