@@ -87,7 +87,7 @@ public final class MastersList {
             throw new ProblemException(
                     new Problem.Failed(
                             "data_directory_damaged",
-                            "masters.json in the data directory is damaged. Copy it from another node. If there is none, delete it."));
+                            "masters.json in the data directory is damaged. Copy it from another node. On the only master, delete it."));
         }
     }
 

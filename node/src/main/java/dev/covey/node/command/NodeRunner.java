@@ -193,7 +193,7 @@ final class NodeRunner {
         if (!directory.unfinished() && Files.isDirectory(directory.pki())) {
             return new ProblemException(new Problem.Conflict(
                     "no_node",
-                    "%s is missing from the node's files. Restore it from a copy. Otherwise move %s aside and run 'covey join' again, or 'covey backup restore' on the only master."
+                    "%s is missing from the node's files. Restore it from a copy. Otherwise move %s aside, keep it for the volumes in it, and run 'covey join' again, or 'covey backup restore' on the only master."
                             .formatted(directory.nodeFile(), directory.root())));
         }
         String message = directory.unfinished()

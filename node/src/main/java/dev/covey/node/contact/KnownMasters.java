@@ -100,8 +100,7 @@ public final class KnownMasters {
     /** Returns the error for a node that has lost its list of masters. */
     public static ProblemException missing(Path file) {
         return new ProblemException(new Problem.Failed(
-                "masters_missing",
-                "%s is missing. Copy it from another node, or join this machine again.".formatted(file)));
+                "masters_missing", "%s is missing. Copy it from another node of the cluster.".formatted(file)));
     }
 
     /** Loads this node's key and certificates from disk. */

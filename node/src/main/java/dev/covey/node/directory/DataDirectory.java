@@ -433,7 +433,7 @@ public final class DataDirectory {
         } catch (ProblemException e) {
             throw new ProblemException(new Problem.Failed(
                     "data_directory_damaged",
-                    "%s is damaged: %s If a newer Covey wrote it, run that version. Or restore the file from a copy. Otherwise move %s aside and run 'covey join' again, or 'covey backup restore' on the only master."
+                    "%s is damaged: %s If a newer Covey wrote it, run that version. Or restore the file from a copy. Otherwise move %s aside, keep it for the volumes in it, and run 'covey join' again, or 'covey backup restore' on the only master."
                             .formatted(nodeFile(), e.problem().message(), root)));
         }
     }

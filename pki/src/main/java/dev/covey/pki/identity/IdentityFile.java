@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 final class IdentityFile {
 
     private static final String REMEDY =
-            "Restore it from a copy of this data directory. Otherwise remove this node, move the directory aside and run 'covey join' again, or 'covey backup restore' on the only master.";
+            "Restore it from a copy of this data directory. Otherwise remove this node, move the directory aside, keep it for the volumes in it, and run 'covey join' again, or 'covey backup restore' on the only master.";
 
     private IdentityFile() {}
 

@@ -5,6 +5,7 @@ import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.platform.requests.TaskException;
+import dev.covey.model.ProblemException;
 import dev.covey.model.guests.InstanceExit;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
@@ -161,7 +162,13 @@ final class QemuMachine {
     /** Returns the hardware of the running process. */
     VirtualHardware hardware() throws IOException {
         if (hardware.isEmpty()) {
-            hardware = SecretFile.readJson(directory.resolve("hardware.json"), MAX_FILE_BYTES, VirtualHardware.class);
+            try {
+                hardware =
+                        SecretFile.readJson(directory.resolve("hardware.json"), MAX_FILE_BYTES, VirtualHardware.class);
+            } catch (ProblemException e) {
+                throw new IOException(
+                        e.getMessage() + " The virtual machine may still run. Stop it and start it again.", e);
+            }
         }
         return hardware.orElseThrow(
                 () -> new IOException("The record of the virtual machine's hardware is missing. Restart" + " it."));

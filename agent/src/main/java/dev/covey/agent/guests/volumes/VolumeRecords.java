@@ -45,6 +45,29 @@ record VolumeRecords(Path directory) {
         }
     }
 
+    /** Remembers a size that the copy's disk has durably, in bytes. */
+    void rememberSize(long bytes) {
+        if (size() != bytes) {
+            SecretFile.write(directory.resolve("size"), String.valueOf(bytes));
+        }
+    }
+
+    private long size() {
+        return SecretFile.readText(directory.resolve("size"), MAX_RECORD_BYTES)
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+
+    /** Refuses a disk that has lost its end. Growing it to the volume's size would hide that. */
+    void requireWhole(Path disk) throws IOException {
+        if (DiskFiles.size(disk) < size()) {
+            throw new IOException(
+                    "Its data in %s is cut short. Restore it from a backup, or extend it to %d bytes to use what is left."
+                            .formatted(disk, size()));
+        }
+    }
+
     /**
      * Returns which volume the copy is and how new it is; see {@link CopyIdentities}. A damaged record says nothing.
      */

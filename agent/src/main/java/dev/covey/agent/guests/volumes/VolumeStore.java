@@ -377,7 +377,9 @@ public final class VolumeStore {
                 backend.inspect(true);
             }
             if (backend.exists(copy) || create(volume, images)) {
+                records(copy).requireWhole(backend.path(copy));
                 changes(volume).grow(() -> backend.grow(copy, volume.getSize()));
+                records(copy).rememberSize(DiskFiles.size(backend.path(copy)));
                 finishPending(volume);
                 if (!readyBytes.containsKey(copy)) {
                     records(copy).discardJournal();
@@ -406,6 +408,7 @@ public final class VolumeStore {
                     "Its data is missing from %s. Covey never replaces it with an empty disk.".formatted(path(volume)));
         }
         records(volume.getCopy()).dated(0);
+        records(volume.getCopy()).rememberSize(0);
         changes(volume).forget();
         if (volume.getImage().isEmpty()) {
             backend(volume).create(volume.getCopy(), volume.getSize(), _ -> {});

@@ -57,6 +57,16 @@ final class ReplicationTest extends ReplicationFixture {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, BLOCK})
+    void aDiskThatHasLostItsEndIsNotFilledWithZeros(int left) throws IOException {
+        Path disk = a.path(volume("data").build());
+        Files.write(disk, new byte[left]);
+
+        assertThat(boot("a", onA).failure(volume("data").build()).orElseThrow()).contains(disk + " is cut short");
+        assertThat(disk).hasSize(left);
+    }
+
     private void assertReplicasAreFrom(int moment) throws IOException {
         for (String id : VOLUMES) {
             byte[] content = Files.readAllBytes(b.path(volume(id).build()));
