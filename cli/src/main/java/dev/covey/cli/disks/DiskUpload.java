@@ -75,6 +75,7 @@ public final class DiskUpload {
 
     /** Makes the copy durable and the volume usable, and returns that. */
     public ApiReply finish(Optional<byte[]> firmwareVariables) {
+        disk.requireUnchanged();
         var request = new Api.FinishUploadRequest()
                 .digest(stored.digest())
                 .firmwareVariables(firmwareVariables
@@ -129,9 +130,16 @@ public final class DiskUpload {
     }
 
     private UploadPosition ask(Supplier<ApiReply> request) {
-        Api.UploadPosition answer = Api.UploadPosition.of(
-                waiter.until(() -> Optional.of(request.get()), "The upload has stopped. Repeat the command to go on."));
-        return new UploadPosition(answer.position(), answer.digest());
+        try {
+            Api.UploadPosition answer =
+                    Api.UploadPosition.of(waiter.until(() -> Optional.of(request.get()), "No answer."));
+            return new UploadPosition(answer.position(), answer.digest());
+        } catch (CliException e) {
+            throw new CliException(
+                    e.exit(),
+                    "The upload to volume '%s' has stopped, and goes on if you repeat the command. The cluster says: %s"
+                            .formatted(name, e.getMessage()));
+        }
     }
 
     private void report(long offset) {
@@ -145,7 +153,7 @@ public final class DiskUpload {
 
     private static String amount(long bytes) {
         return bytes < 1 << 30
-                ? (bytes >> 20) + " MiB"
+                ? Math.ceilDiv(bytes, 1 << 20) + " MiB"
                 : String.format(Locale.ROOT, "%.1f GiB", (double) bytes / (1 << 30));
     }
 }

@@ -41,6 +41,7 @@ public final class OpenDisk implements AutoCloseable {
     private static final int REPLY_MAGIC = 0x67446698;
 
     private final DiskSource source;
+    private final long modified;
     private final CloseStack opened = new CloseStack();
 
     /** The numbers of the chunks that may hold anything but zeros. */
@@ -54,6 +55,7 @@ public final class OpenDisk implements AutoCloseable {
     /** Opens a disk, or throws a {@link CliException}. The caller must close it. */
     public OpenDisk(DiskSource source) {
         this.source = source;
+        this.modified = source.modified();
         source.host()
                 .eachLine(
                         this::addExtent,
@@ -136,6 +138,13 @@ public final class OpenDisk implements AutoCloseable {
     /** Returns the size that its guest sees. */
     public long bytes() {
         return bytes;
+    }
+
+    /** Throws if something has written to the disk since it was opened. */
+    void requireUnchanged() {
+        if (source.modified() != modified) {
+            throw unreadable("it has changed during the copy. Stop what writes to it, and repeat the command");
+        }
     }
 
     /** Returns the offsets of the chunks that are no holes, in order. */

@@ -11,8 +11,11 @@ import java.util.regex.Pattern;
  * @param key its setting, such as {@code scsi0}
  * @param volume Proxmox's id of it, such as {@code local-lvm:vm-100-disk-0}
  * @param serial by which its guest knows it
+ * @param bytes its size in the configuration; 0 if that is absent or not exact
  */
-public record ProxmoxDisk(String key, String volume, String format, DiskBus bus, String serial) {
+public record ProxmoxDisk(String key, String volume, String format, DiskBus bus, String serial, long bytes) {
+
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,6})([KMGT])");
 
     private static final Pattern FORMAT = Pattern.compile("\\.(qcow2|vmdk)$");
 
@@ -26,12 +29,15 @@ public record ProxmoxDisk(String key, String volume, String format, DiskBus bus,
         String usual = key.startsWith("sata")
                 ? "QM%05d".formatted(2 * number + 5)
                 : key.startsWith("ide") ? "QM%05d".formatted(number + 1) : "drive-" + key;
+        // The size of the disk with the UEFI variables depends on its storage.
+        Matcher size = SIZE.matcher(key.startsWith("efidisk") ? "" : properties.getOrDefault("size", ""));
         return new ProxmoxDisk(
                 key,
                 volume,
                 properties.getOrDefault("format", ending.find() ? ending.group(1) : "raw"),
                 bus,
-                properties.getOrDefault("serial", usual));
+                properties.getOrDefault("serial", usual),
+                size.matches() ? Long.parseLong(size.group(1)) << (10 * " KMGT".indexOf(size.group(2))) : 0);
     }
 
     static String volume(Map<String, String> properties) {

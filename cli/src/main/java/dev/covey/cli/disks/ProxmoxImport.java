@@ -41,7 +41,7 @@ public record ProxmoxImport(ApiClient client, CommandWaiter waiter, ProxmoxSourc
                 .findFirst()
                 .orElseThrow(() -> new CliException(
                         ExitCode.CONFLICT,
-                        "No worker can run this machine. "
+                        (workers.isEmpty() ? "The cluster has no worker." : "No worker can run this machine. ")
                                 + workers.stream()
                                         .limit(5)
                                         .map(node -> "'%s' %s"

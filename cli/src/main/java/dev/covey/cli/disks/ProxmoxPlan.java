@@ -35,11 +35,7 @@ public final class ProxmoxPlan {
 
     /** The settings whose fate does not depend on their values, by patterns of their names. */
     private static final List<SettingVerdict> FIXED = List.of(
-            new SettingVerdict(
-                    "cores|sockets|vcpus|memory|name|bios|agent|tablet|serial0|rng0",
-                    "",
-                    SettingVerdict.Outcome.KEPT,
-                    ""),
+            new SettingVerdict("name|bios|agent|tablet|serial0|rng0", "", SettingVerdict.Outcome.KEPT, ""),
             new SettingVerdict(
                     "vmgenid|meta|digest|parent|snaptime|protection|description|tags",
                     "",
@@ -132,6 +128,13 @@ public final class ProxmoxPlan {
                         name.equals("PENDING")
                                 ? "Pending changes are left out."
                                 : "A snapshot stays behind. The current data is copied.")));
+        if (cards.isEmpty()) {
+            verdicts.addFirst(new SettingVerdict(
+                    "(no network)",
+                    "",
+                    SettingVerdict.Outcome.REFUSED,
+                    "Every instance has an interface. This one gets Covey's routed one, which reaches the internet."));
+        }
         orderDisks();
         int cpus = number(
                 "vcpus",
@@ -157,14 +160,12 @@ public final class ProxmoxPlan {
                         .toList());
     }
 
-    private int number(String key, String text, int absent) {
-        if (text.matches("[1-9]\\d{0,7}") && (key.equals("memory") || text.length() < 5)) {
-            return Integer.parseInt(text);
-        }
-        if (!text.isEmpty()) {
-            obstacles.add("Its setting %s is no valid number.".formatted(key));
-        }
-        return absent;
+    private static boolean isCount(String key, String text) {
+        return text.matches(key.equals("memory") ? "[1-9][0-9]{0,7}" : "[1-9][0-9]{0,3}");
+    }
+
+    private static int number(String key, String text, int absent) {
+        return isCount(key, text) ? Integer.parseInt(text) : absent;
     }
 
     private void evaluate(String key, String value) {
@@ -173,7 +174,13 @@ public final class ProxmoxPlan {
             case "smbios1" -> smbios(ProxmoxConfig.properties(value, ""));
             case "startup" -> startup(ProxmoxConfig.properties(value, "order"));
             case "efidisk0" -> firmwareVariables(ProxmoxConfig.properties(value, "file"));
-            case "boot", "bootdisk" -> kept(key, "It boots from the first disk in this order.");
+            case "boot", "bootdisk" ->
+                keptUnless(key, value.matches(".*order=net.*"), "It boots from its disk, and not from the network.");
+            case "cores", "sockets", "vcpus", "memory" ->
+                blockedUnless(
+                        key,
+                        isCount(key, ProxmoxConfig.properties(value, "current").getOrDefault("current", "")),
+                        "Its setting %s is no valid number.".formatted(key));
             case "onboot" ->
                 changed(
                         key,
@@ -195,7 +202,7 @@ public final class ProxmoxPlan {
                         key,
                         ProxmoxConfig.isOn(value),
                         "It becomes a stopped instance, which 'covey instance clone' copies.");
-            case "arch" -> blockedUnless(key, value.equals("x86_64"), "Covey runs only x86-64 guests.");
+            case "arch" -> blockedUnless(key, value.matches("x86_64|amd64"), "Covey runs only x86-64 guests.");
             case "lock", "vmstate", "runningmachine", "runningcpu" ->
                 blockedUnless(key, false, "The machine is locked or hibernated. Shut it down properly first.");
             case "rootfs" -> blockedUnless(key, false, "This is an LXC container, and no virtual machine.");
@@ -214,10 +221,6 @@ public final class ProxmoxPlan {
     private void add(String key, SettingVerdict.Outcome outcome, String note) {
         // The password of cloud-init is a hash, which can be cracked.
         verdicts.add(new SettingVerdict(key, key.equals("cipassword") ? "(hidden)" : config.get(key), outcome, note));
-    }
-
-    private void kept(String key, String note) {
-        add(key, SettingVerdict.Outcome.KEPT, note);
     }
 
     private void changed(String key, String note) {
@@ -244,7 +247,17 @@ public final class ProxmoxPlan {
         if (!lost.isEmpty()) {
             all.add("Covey has no option %s.".formatted(String.join(", ", lost)));
         }
-        keptUnless(key, !all.isEmpty(), String.join(" ", all));
+        // These options keep the guest from something, so their loss needs a confirmation.
+        if (ProxmoxConfig.isOn(properties.get("ro"))) {
+            add(key, SettingVerdict.Outcome.REFUSED, "The option ro is lost: the guest can write to its copy.");
+        } else if (properties.containsKey("trunks")) {
+            add(
+                    key,
+                    SettingVerdict.Outcome.REFUSED,
+                    "The option trunks is lost: the guest gets only the VLAN of its tag, or all that its bridge passes.");
+        } else {
+            keptUnless(key, !all.isEmpty(), String.join(" ", all));
+        }
     }
 
     private void processor(Map<String, String> properties) {
@@ -392,7 +405,7 @@ public final class ProxmoxPlan {
     private void addCloudInitDrive(ProxmoxDisk drive) {
         DiskBus bus = disks.getFirst().bus();
         if (hasRoomOn(bus)) {
-            disks.add(new ProxmoxDisk(drive.key(), drive.volume(), drive.format(), bus, "cloudinit"));
+            disks.add(new ProxmoxDisk(drive.key(), drive.volume(), drive.format(), bus, "cloudinit", 0));
         } else {
             obstacles.add(TOO_MANY_DISKS);
         }

@@ -5,6 +5,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.CellFormatter;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,16 @@ public sealed interface ProxmoxSource {
 
         @Override
         public DiskSource locate(ProxmoxDisk disk) {
+            DiskSource found = find(disk);
+            if (found.bytes() < disk.bytes()) {
+                throw DiskSource.incomplete(
+                        Path.of(found.path()),
+                        "it is smaller than the size of %s in the configuration".formatted(disk.key()));
+            }
+            return found;
+        }
+
+        private DiskSource find(ProxmoxDisk disk) {
             if (disks.containsKey(disk.key())) {
                 Path given = disks.get(disk.key());
                 return DiskSource.local(given, Optional.of(disk.format()).filter(_ -> given.endsWith(disk.fileName())));
@@ -44,7 +55,7 @@ public sealed interface ProxmoxSource {
             Optional<Path> own = Optional.of(disk.fileName())
                     .filter(name -> name.matches("(vm|base)-\\d+-[\\w.-]+"))
                     .map(directory::resolve);
-            return own.filter(Files::exists)
+            return own.filter(LocalFiles::isOwnDisk)
                     .map(path -> DiskSource.local(path, Optional.of(disk.format())))
                     .or(() -> Stream.concat(
                                     own.stream()
@@ -52,20 +63,27 @@ public sealed interface ProxmoxSource {
                                                     .map(ending -> Path.of(path + ending))),
                                     Stream.of(directory.resolve(
                                             "disk-drive-%s.raw".formatted(disk.key())))) // of 'vma extract'
-                            .filter(Files::exists)
+                            .filter(LocalFiles::isOwnDisk)
                             .findFirst()
                             .map(path -> DiskSource.local(path, Optional.empty())))
                     .orElseThrow(() -> new CliException(
                             ExitCode.USAGE,
-                            "The disk %s is not in %s. Name its file with --disk %s=FILE."
+                            "The disk %s is not in %s, or is a link. Name its file with --disk %s=FILE."
                                     .formatted(CellFormatter.safe(disk.fileName()), directory, disk.key())));
+        }
+
+        /** A link that has come with the configuration could name any file. LVM and ZFS make theirs in /dev. */
+        private static boolean isOwnDisk(Path path) {
+            return path.normalize().startsWith("/dev") && !path.normalize().startsWith("/dev/shm")
+                    ? Files.exists(path)
+                    : Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
         }
 
         @Override
         public void requireStopped() {}
     }
 
-    /** A Proxmox host. Its own storage is trusted, so the base image of a linked clone is read too. */
+    /** A Proxmox host. The base image of a linked clone is read too. */
     record RemoteHost(SourceHost host, int machine) implements ProxmoxSource {
         @Override
         public ProxmoxConfig config() {
@@ -74,7 +92,7 @@ public sealed interface ProxmoxSource {
 
         @Override
         public DiskSource locate(ProxmoxDisk disk) {
-            return new DiskSource(host, host.output("pvesm", "path", disk.volume()), disk.format());
+            return DiskSource.remote(host, host.output("pvesm", "path", disk.volume()), disk.format());
         }
 
         @Override

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads images that the real qemu-img has made. */
@@ -80,6 +82,74 @@ final class DiskSourceTest {
 
         assertThatThrownBy(() -> DiskSource.local(directory.resolve("in/disk"), Optional.empty()))
                 .hasMessageContaining("refers to another file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "qcow2",
+                "qcow2 -c",
+                "qed",
+                "vdi",
+                "vhdx",
+                "vpc",
+                "parallels",
+                "vmdk",
+                "vmdk -o subformat=streamOptimized",
+                "vmdk -o subformat=monolithicFlat",
+                "vmdk -o subformat=twoGbMaxExtentSparse"
+            })
+    void halfOfAnImageIsRefused(String format) {
+        run("head -c 20M /dev/urandom >source; qemu-img convert -O %s source in/disk.vmdk".formatted(format));
+        run("f=in/$(ls -S in | head -1); truncate -s $(($(stat -c %s $f) / 2)) $f");
+
+        assertThatThrownBy(() -> DiskSource.local(directory.resolve("in/disk.vmdk"), Optional.empty()))
+                .hasMessageMatching(".*(incomplete or damaged|qemu-img has failed).*");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ln -s ../source, is a link", "truncate -s 63M, smaller than the size of scsi0"})
+    void aProxmoxDiskMustBeAFileOfItsSize(String make, String refusal) {
+        run(make + " in/vm-9-disk-0.raw");
+        var files = new ProxmoxSource.LocalFiles(directory, directory.resolve("in"), Map.of());
+
+        assertThatThrownBy(() ->
+                        files.locate(ProxmoxDisk.of("scsi0", Map.of("file", "local:9/vm-9-disk-0.raw", "size", "64M"))))
+                .hasMessageContaining(refusal);
+    }
+
+    @Test
+    void onAProxmoxHostOnlyALinkedCloneMayHaveABackingFile() {
+        run(
+                "mkdir 8 9; cp source 8/base-8-disk-0.raw; cd 9; qemu-img create -f qcow2 -b ../8/base-8-disk-0.raw -F raw clone");
+        run("qemu-img create -f qcow2 -b ../source -F raw 9/hostile");
+
+        assertThat(DiskSource.remote(SourceHost.LOCAL, directory + "/9/clone", "qcow2")
+                        .format())
+                .isEqualTo("qcow2");
+        assertThatThrownBy(() -> DiskSource.remote(SourceHost.LOCAL, directory + "/9/hostile", "qcow2"))
+                .hasMessageContaining("refers to another file");
+    }
+
+    @Test
+    void aRawDiskThatIsInUseIsRefused() {
+        run("qemu-nbd --fork --pid-file=pid --socket=$PWD/socket -f raw source >/dev/null 2>&1");
+        try {
+            assertThatThrownBy(() -> DiskSource.local(directory.resolve("source"), Optional.empty()))
+                    .hasMessageContaining("Shut its virtual machine down");
+        } finally {
+            run("kill $(cat pid)");
+        }
+    }
+
+    @Test
+    void aWriteDuringTheCopyIsNoticed() {
+        run("touch -d yesterday source");
+        try (OpenDisk disk = new OpenDisk(DiskSource.local(directory.resolve("source"), Optional.empty()))) {
+            disk.requireUnchanged();
+            run("printf more | dd of=source conv=notrunc");
+            assertThatThrownBy(disk::requireUnchanged).hasMessageContaining("has changed");
+        }
     }
 
     @Test

@@ -66,6 +66,9 @@ final class ProxmoxPlanTest {
             onboot: 1                                        | CHANGED | starts again
             ide0: local:100/vm-100-disk-1.raw                | CHANGED | SATA
             sata0: local:vm-100-disk-1,cache=none,ssd=1      | CHANGED | cache, ssd
+            scsi3: local:vm-100-disk-3,ro=1                  | REFUSED | can write
+            net0: virtio=BC:24:11:00:00:01,bridge=a,trunks=5 | REFUSED | trunks
+            boot: order=net0                                 | CHANGED | network
             ide2: local-lvm:vm-100-cloudinit,media=cdrom     | CHANGED | cloud-init
             net0: virtio=BC:24:11:00:00:01,bridge=a,firewall=1 | CHANGED | firewall
             net0: ne2k_pci=BC:24:11:00:00:01,bridge=a        | CHANGED | e1000

@@ -115,6 +115,9 @@ public final class ProxmoxImportCommand implements Runnable {
                     ExitCode.CONFLICT, "This machine cannot be imported. " + String.join(" ", plan.obstacles()));
         }
         if (planOnly) {
+            options.output()
+                    .note(
+                            "The plan has read only the configuration. The import checks the disks, bridges and MAC addresses before it copies anything.");
             return;
         }
         source.requireStopped();

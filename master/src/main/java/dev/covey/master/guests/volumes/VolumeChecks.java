@@ -21,12 +21,17 @@ public final class VolumeChecks {
                 .ifPresent(instance -> InstanceMigration.requireNone(resources, instance, builder));
     }
 
-    /** Refuses a volume that its worker does not report as ready. */
-    public static void requireReady(PlacedVolume volume) {
+    /** Refuses a volume whose upload is not finished. */
+    static void requireUploaded(PlacedVolume volume) {
         if (volume.spec().isUploading()) {
             throw CommandPreconditions.conflict(
                     "volume_incomplete", "The upload to volume '%s' is not finished.".formatted(volume.name()));
         }
+    }
+
+    /** Refuses a volume that its worker does not report as ready. */
+    public static void requireReady(PlacedVolume volume) {
+        requireUploaded(volume);
         Optional<VolumeStatus> status = volume.resource().status();
         if (status.filter(each -> each.state().isUsable()).isEmpty()) {
             throw CommandPreconditions.conflict(

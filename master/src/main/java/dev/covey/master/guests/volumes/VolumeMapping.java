@@ -61,6 +61,7 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
         VolumeSpec grown = write.gives("bytes") ? VolumeRoom.grown(write.resources(), volume, after.bytes()) : old;
         VolumeSpec next = grown.withReplication(replication(volume, after, write));
         if (write.changes(volume.resource(), next)) {
+            VolumeChecks.requireUploaded(volume);
             VolumeChecks.requireNotMigrating(write.resources(), volume, write.builder());
         }
         if (!next.replication().equals(old.replication())) {
