@@ -72,7 +72,7 @@ public record CommandWaiter(InstantSource clock, Duration timeout, Consumer<Stri
                 }
                 if (noted.isBefore(answered) && now.isAfter(answered.plus(NOTABLE_OUTAGE))) {
                     noted = now;
-                    notes.accept("No master answers. Still waiting; the work goes on if you stop this command.");
+                    notes.accept("No answer from the cluster. Still waiting.");
                 }
             }
             LockSupport.parkNanos(pause);

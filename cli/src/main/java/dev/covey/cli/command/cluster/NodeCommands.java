@@ -149,10 +149,11 @@ public final class NodeCommands {
             @Mixin RebootOptions reboot) {
         String path = ApiRequests.of(ALL) + ":reboot";
         OutputPrinter output = globalOptions.output();
-        if (reboot.plan || !output.isMachineReadable()) {
-            output.plan(globalOptions.client().post(path + "?plan=true", reboot.request()));
-        }
-        if (!reboot.plan) {
+        ApiReply plan = globalOptions.client().post(path + "?plan=true", reboot.request());
+        if (reboot.plan) {
+            output.plan(plan);
+        } else {
+            CellFormatter.texts(Api.Plan.of(plan).effects()).forEach(output::note);
             confirm.ask("Reboot these machines");
             ApiReply started = globalOptions.client().post(path, reboot.request());
             output.note("The masters go on without this command. See 'covey operation show %s'."

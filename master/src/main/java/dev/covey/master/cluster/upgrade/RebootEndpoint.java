@@ -114,6 +114,9 @@ public record RebootEndpoint(
                     "With fewer than three votes, the API is unavailable while a master reboots. The operation goes on afterwards.");
         }
         List<String> order = chosen.stream().map(Resource::id).toList();
+        if (options.ifNeeded()) {
+            effects.add("What follows applies only to the nodes that do reboot.");
+        }
         effects.addAll(workloads.describe(resources, order, WorkloadOutcomes::reboot));
         if (order.stream()
                 .anyMatch(node -> workloads

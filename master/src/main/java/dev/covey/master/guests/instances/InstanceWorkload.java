@@ -66,7 +66,7 @@ public enum InstanceWorkload implements WorkloadKind {
     /** The answers that several kinds share. */
     private static final class Shared {
         static final String RUNS = "Keeps running.";
-        static final String RESTARTS = "Is shut down, and starts again with the node.";
+        static final String RESTARTS = "Is shut down if it runs, and then starts again with the node.";
         static final String STAYS = "Stays on the node and keeps running.";
         static final String MOVES_FIRST =
                 "By default, first migrates to another worker with its current data. If it cannot, it is shut down and waits for the node.";
