@@ -138,18 +138,26 @@ final class ClusterInventory {
         return schema(kind)
                 .pointer(field)
                 .map(view::at)
-                .map(value -> field.equals(Api.CreateInstanceRequest.VOLUMES) ? mounts(value) : named(field, value));
+                .map(value -> field.equals(Api.CreateInstanceRequest.VOLUMES)
+                        ? mounts(
+                                value,
+                                kind == DeclaredKind.INSTANCE
+                                        && Api.Instance.of(view).image().isEmpty())
+                        : named(field, value));
     }
 
-    private static JsonNode mounts(JsonNode shown) {
+    /** A manifest lists a root disk only if no image has made it. */
+    private static JsonNode mounts(JsonNode shown, boolean withRoot) {
         ArrayNode mounts = JsonNodeFactory.instance.arrayNode();
         for (JsonNode each : shown) {
             Api.Mount mount = Api.Mount.of(each);
-            if (!mount.path().equals(VolumeMount.ROOT)) {
+            if (withRoot || !mount.path().equals(VolumeMount.ROOT)) {
                 mounts.add(new Api.CreateInstanceRequest.Volume()
                         .volume(mount.name())
                         .path(mount.path().isEmpty() ? null : mount.path())
                         .readOnly(mount.readOnly() ? true : null)
+                        .bus(mount.hasBus() ? mount.bus() : null)
+                        .serial(mount.hasSerial() ? mount.serial() : null)
                         .json());
             }
         }

@@ -5,11 +5,13 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.guests.storage.ImageReference;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -125,7 +127,9 @@ record ResourceDiffer(
         List<PlannedChange.FieldDiff> diffs = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
         for (String field : manifest.fields().propertyNames()) {
-            Optional<JsonNode> actual = inventory.value(manifest.kind(), view, field);
+            Optional<JsonNode> actual = inventory
+                    .value(manifest.kind(), view, field)
+                    .map(value -> field.equals(Api.CreateInstanceRequest.VOLUMES) ? comparedMounts(value) : value);
             boolean readable = actual.isPresent() && !FieldRules.isSealed(field);
             boolean updatable = schema().isUpdatable(field);
             boolean differs = actual.filter(value -> differs(field, value)).isPresent();
@@ -215,6 +219,18 @@ record ResourceDiffer(
                                 external.isUnset(manifest.fields().path(field).path(key)))
                         .toList()
                 : List.of();
+    }
+
+    /** A restored machine has a root disk without an image, which the manifest of its original does not list. */
+    private JsonNode comparedMounts(JsonNode actual) {
+        Predicate<JsonNode> isRoot =
+                mount -> mount.path(Api.Mount.PATH).asString("").equals(VolumeMount.ROOT);
+        return manifest.fields()
+                        .path(Api.CreateInstanceRequest.VOLUMES)
+                        .valueStream()
+                        .anyMatch(isRoot)
+                ? actual
+                : Json.tree(actual.valueStream().filter(isRoot.negate()).toList());
     }
 
     private JsonNode resolved(String field) {

@@ -79,6 +79,15 @@ public record GuestInterface(
         return new GuestInterface(bridge, other, vlan, model, slot);
     }
 
+    /** Returns it as the option {@code --interface} takes it. */
+    public String text() {
+        return (bridge.isEmpty() ? "routed" : bridge)
+                + (vlan == 0 ? "" : ",vlan=" + vlan)
+                + (mac.isEmpty() ? "" : ",mac=" + mac)
+                + (model == CardModel.VIRTIO ? "" : ",model=" + model.name().toLowerCase(Locale.ROOT))
+                + (slot == 0 ? "" : ",slot=" + slot);
+    }
+
     /** Returns what tells it from the other interfaces of its machine; empty for the routed one. */
     public String key() {
         return bridge.isEmpty() || (vlan == 0 && mac.isEmpty()) ? bridge : "%s/%d/%s".formatted(bridge, vlan, mac);

@@ -13,6 +13,7 @@ import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -148,6 +149,25 @@ public abstract class InstanceWrites implements WriteHook {
             super.complete(options, body);
             unset.forEach(variable ->
                     Api.UpdateInstanceRequest.of(body).editEnvironment().putNull(variable));
+        }
+
+        /** A guest may bind its addresses to a MAC address or a slot, and nothing else remembers those. */
+        @Override
+        public void before(GlobalOptions options, String name) {
+            if (interfaces == null) {
+                return;
+            }
+            String given = String.join(" ", interfaces).toLowerCase(Locale.ROOT);
+            Api.Instance.of(options.client().get(ApiRequests.of("instances", name)))
+                    .guest()
+                    .machine()
+                    .interfaces()
+                    .stream()
+                    .filter(card -> !card.mac().isEmpty() && !given.contains(card.mac()))
+                    .forEach(card -> options.output()
+                            .note(
+                                    "It loses the MAC address %1$s. To keep it, repeat the command with mac=%1$s,slot=%2$d,model=%3$s in its interface."
+                                            .formatted(card.mac(), card.slot(), card.model())));
         }
 
         @Override

@@ -122,6 +122,9 @@ final class GuestImportTest {
                                 "ls /sys/block; cat /sys/class/net/eth0/address /sys/bus/pci/devices/*:07.0/class /sys/bus/pci/devices/*:13.0/vendor"))
                 .contains("bc:24:11:00:00:02", "0x010601", "0x8086")
                 .doesNotContain("sda", "sr0");
+        lab.covey("export instance >/root/peer.yaml");
+        assertThat(lab.master.run("cat /root/peer.yaml")).contains("peer-ide0", "QM00001", "bc:24:11:00:00:02");
+        assertThat(lab.covey("apply -f /root/peer.yaml")).contains("unchanged");
         lab.covey("snapshot create peer first");
         lab.covey("instance migrate peer master");
 
@@ -139,7 +142,7 @@ final class GuestImportTest {
 
         lab.covey("instance update peer --shutdown-timeout 1s");
         lab.covey("instance delete peer --yes");
-        lab.covey("backup instance restore peer peer --node other");
+        lab.covey("backup instance restore peer peer --on other");
         assertThat(identity("peer")).isEqualTo(identity);
         assertThat(lab.awaitExec("peer", "cat /sys/class/dmi/id/product_uuid"))
                 .isEqualTo(identity.path("smbiosUuid").asString());

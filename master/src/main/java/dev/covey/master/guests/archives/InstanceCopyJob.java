@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Creates an instance from an archive. The instance appears only once all its data is in place. */
@@ -190,7 +191,11 @@ public record InstanceCopyJob(
         boolean unbridged = job.spec().type().equals(IMPORT)
                 && !manifest.options().bridges().isEmpty();
         if (unbridged) {
-            job.log("An imported instance joins no bridge. Add one with 'covey instance update --bridge'.");
+            job.log("An imported instance joins no bridge. An administrator can run 'covey instance update' with %s."
+                    .formatted(manifest.options().machine().stream()
+                            .flatMap(machine -> machine.bridgedCards().stream())
+                            .map(card -> "--interface " + card.text())
+                            .collect(Collectors.joining(" "))));
         }
         images.steps()
                 .run(

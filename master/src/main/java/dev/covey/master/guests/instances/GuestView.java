@@ -13,6 +13,7 @@ import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
@@ -93,8 +94,17 @@ public record GuestView(
      * An attached volume.
      *
      * @param path The mount point in a container, or / for the root disk of a virtual machine.
+     * @param bus The bus of a virtual machine's disk, if that is not the machine's usual one.
+     * @param serial By which a virtual machine knows the disk, if that is not the volume's name.
      */
-    public record MountView(String id, String name, String path, long bytes, boolean readOnly) {
+    public record MountView(
+            String id,
+            String name,
+            String path,
+            long bytes,
+            boolean readOnly,
+            @OmittedIfEmpty Optional<DiskBus> bus,
+            @OmittedIfEmpty Optional<String> serial) {
         /** Returns the volumes of an instance, or of an elastic cluster's template. */
         public static List<MountView> of(InstanceSpec spec, Resources resources) {
             return spec.onWorker().stream()
@@ -106,7 +116,9 @@ public record GuestView(
                                     volume.name(),
                                     mount.path(),
                                     volume.spec().bytes(),
-                                    mount.readOnly()))
+                                    mount.readOnly(),
+                                    mount.bus(),
+                                    Optional.of(mount.serial()).filter(serial -> !serial.isEmpty())))
                             .stream())
                     .toList();
         }

@@ -1,5 +1,6 @@
 package dev.covey.master.guests.scheduler;
 
+import dev.covey.model.guests.GuestInterface;
 import dev.covey.model.guests.MachineSettings;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -175,8 +176,11 @@ public final class Scheduler {
             case FIRMWARE -> "without UEFI firmware (package ovmf)";
             case BRIDGE ->
                 "without the bridge "
-                        + String.join(
-                                " or ", hardware.map(MachineSettings::bridges).orElse(List.of()));
+                        + hardware.stream()
+                                .flatMap(each -> each.bridgedCards().stream())
+                                .map(GuestInterface::bridge)
+                                .distinct()
+                                .collect(Collectors.joining(" or "));
             case ANOTHER_NODE -> "not the requested node";
             case ANOTHER_ZONE ->
                 "not in zone '%s'".formatted(requirements.placement().zone());
