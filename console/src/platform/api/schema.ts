@@ -2290,6 +2290,8 @@ export interface Mount {
   path: string;
   bytes: number;
   readOnly: boolean;
+  bus?: "scsi" | "virtio" | "sata";
+  serial?: string;
 }
 
 export interface Network {

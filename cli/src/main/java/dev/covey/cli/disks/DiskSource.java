@@ -46,7 +46,8 @@ public record DiskSource(SourceHost host, String path, String format, long bytes
     private static final Pattern EXTENT_START = Pattern.compile("RW|RDONLY|NOACCESS");
 
     private static final Pattern EXTENT = Pattern.compile(
-            "(?:RW|RDONLY) (?<sectors>\\d{1,12}) (?<type>[A-Z]+) \"(?<file>[^\"/\\\\:\\p{Cntrl}]+\\.vmdk)\"(?: (?<offset>\\d{1,12}))?");
+            "(?:RW|RDONLY) (?<sectors>\\d{1,12}) (?<type>[A-Z]+) \"(?<file>[^\"/\\\\:\\p{Cntrl}]+\\.vmdk)\""
+                    + "(?: (?<offset>\\d{1,12}))?");
 
     private static final int SECTOR_BYTES = 512;
 
@@ -101,7 +102,7 @@ public record DiskSource(SourceHost host, String path, String format, long bytes
         if (found.equals("raw")) {
             requireUnused(path);
         } else if (Files.isRegularFile(path)) {
-            source.requireWhole(path);
+            source.requireComplete(path);
         }
         return source;
     }
@@ -118,7 +119,7 @@ public record DiskSource(SourceHost host, String path, String format, long bytes
     }
 
     /** QEMU reads zeros beyond the end of a file, so half of an image would pass for a whole one. */
-    private void requireWhole(Path file) {
+    private void requireComplete(Path file) {
         // Status 3 is for leaked clusters, which are harmless, and 63 for a format without a check.
         String script = "qemu-img check -q -f \"$1\" -- \"$2\" >/dev/null 2>&1; echo $?";
         if (!host.output("sh", "-c", script, "sh", format, path).matches("0|3|63")) {

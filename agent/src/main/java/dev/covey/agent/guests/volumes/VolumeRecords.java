@@ -60,7 +60,7 @@ record VolumeRecords(Path directory) {
     }
 
     /** Refuses a disk that has lost its end. Growing it to the volume's size would hide that. */
-    void requireWhole(Path disk) throws IOException {
+    void requireComplete(Path disk) throws IOException {
         if (DiskFiles.size(disk) < size()) {
             throw new IOException(
                     "Its data in %s is cut short. Restore it from a backup, or extend it to %d bytes to use what is left."

@@ -377,7 +377,7 @@ public final class VolumeStore {
                 backend.inspect(true);
             }
             if (backend.exists(copy) || create(volume, images)) {
-                records(copy).requireWhole(backend.path(copy));
+                records(copy).requireComplete(backend.path(copy));
                 changes(volume).grow(() -> backend.grow(copy, volume.getSize()));
                 records(copy).rememberSize(DiskFiles.size(backend.path(copy)));
                 finishPending(volume);
