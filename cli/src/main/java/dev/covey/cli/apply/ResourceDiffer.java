@@ -230,7 +230,9 @@ record ResourceDiffer(
                         .valueStream()
                         .anyMatch(isRoot)
                 ? actual
-                : Json.tree(actual.valueStream().filter(isRoot.negate()).toList());
+                : Json.object()
+                        .arrayNode()
+                        .addAll(actual.valueStream().filter(isRoot.negate()).toList());
     }
 
     private JsonNode resolved(String field) {

@@ -74,9 +74,9 @@ public sealed interface ProxmoxSource {
 
         /** A link that has come with the configuration could name any file. LVM and ZFS make theirs in /dev. */
         private static boolean isOwnDisk(Path path) {
-            return path.normalize().startsWith("/dev") && !path.normalize().startsWith("/dev/shm")
-                    ? Files.exists(path)
-                    : Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
+            boolean device =
+                    path.normalize().startsWith("/dev") && !path.normalize().startsWith("/dev/shm");
+            return device ? Files.exists(path) : Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
         }
 
         @Override
