@@ -92,12 +92,14 @@ public final class BuiltProgram {
         File cache = home.resolve("cache/server.aot").toFile();
         if (cache.lastModified() < newest(home.resolve("lib").toFile())) {
             // The launcher takes a joining node for a worker, but here most of them are masters.
+            // The training has time limits, which a machine that starts all tests at once can miss.
             String script = """
                     export %s && cd '%s' && rm -f cache/*.aot || exit
                     [ "$COVEY_WARM" != no ] || exit 0
                     $JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 '%s/tools/Lift.java' \
                         lib/picocli-*.jar lib/bc*-jdk18on-*.jar &&
-                    bin/covey-warm server && ln -s server.aot cache/worker.aot
+                    { bin/covey-warm server || bin/covey-warm server; } &&
+                    ln -s server.aot cache/worker.aot
                     """.formatted(environment(), home, root());
             List<String> command = List.of("sh", "-c", script);
             ShellRunner.run(BOUND, command).orThrow(command);

@@ -100,7 +100,7 @@ final class ImportedUrlChapter {
         assertBare404(phone, "", "https://%s:2053/".formatted(first.address()));
         assertThat(publicPorts(second)).isEmpty();
 
-        machines.covey(first, "cluster update --subscription-urls '' --subscription-port 0");
+        machines.covey(first, "cluster update --subscription-urls '' --subscription-port 0 --yes");
         VpnTestCluster.until(
                 "the worker closes its ports", () -> publicPorts(third).isEmpty());
     }
