@@ -31,7 +31,8 @@ dev_package() (
     trap 'rm -rf "$work"' EXIT
     runtime=$(portable_runtime "$jdk") && ln -s "$runtime" "$work/app/portable" || exit 1
     app=$work/app
-    add_manuals "$app/share" "$version" && list_libraries "$work" || exit 1
+    add_manuals "$app/share" "$version" && list_libraries "$work" && add_core_source "$out" ||
+        exit 1
     add_bill "$out" "$(machine)" "$runtime" "$app"/bin/{covey-etcd,covey-fs,xray} &&
         make_package "$out" "$(machine)" "$version" || exit 1
     if [ "$(machine)" = amd64 ]; then
@@ -66,7 +67,7 @@ install_line() {
         echo "curl -fsSL $release_url/latest/download/install.sh | sudo sh -s up --service"
 }
 
-# add_manuals SHARE VERSION: manual pages, completions and Covey's licence, as /usr/share has them.
+# add_manuals SHARE VERSION: manual pages, completions and the licences, as /usr/share has them.
 add_manuals() {
     local scripts=$root/cli/src/main/resources/dev/covey/cli/command/completion
     # The help names defaults that come from the environment.
@@ -77,7 +78,20 @@ add_manuals() {
         install -D -m 644 "$scripts.bash" "$1/bash-completion/completions/covey" &&
         install -D -m 644 "$scripts.zsh" "$1/zsh/vendor-completions/_covey" &&
         install -D -m 644 "$scripts.fish" "$1/fish/vendor_completions.d/covey.fish" &&
-        install -D -m 644 "$root/LICENSE" "$1/legal/LICENSE"
+        install -D -m 644 "$root/LICENSE" "$1/legal/LICENSE" &&
+        install -m 644 "$root/tools/package/GPL-3.0.txt" "$1/legal"
+}
+
+# add_core_source FOLDER: the complete source of the VPN core, which the GPL asks for. It has every
+# module, and builds without a network. Expects $work.
+add_core_source() {
+    local name=covey-vpn-core-source
+    vendor_xray && cp -r "$root/go/xray" "$work/$name" &&
+        cp "$root/LICENSE" "$root/tools/package/GPL-3.0.txt" "$work/$name" &&
+        cp "$root/tools/package/core-source.txt" "$work/$name/README.txt" &&
+        tar -C "$work" -cf "$work/$name.tar" --sort=name --owner=0 --group=0 --numeric-owner \
+            --mode=u=rwX,go=rX --mtime="@$package_epoch" "$name" &&
+        gzip -9n <"$work/$name.tar" >"$1/$name.tar.gz"
 }
 
 # list_libraries FOLDER: what Maven and the console's bundler say of their libraries.

@@ -20,6 +20,15 @@ const PHRASES = {
   "MPL-2.0": /Mozilla Public License,? [Vv]ersion 2\.0/,
 };
 
+/** The jars that tools/Lift.java rewrites. Their hashes differ from those of Maven Central. */
+const REWRITTEN = [
+  [/^picocli-/, { notes: "Rewritten by Covey's build: its classes have a newer class file version." }],
+  [/^bc.*-jdk18on-/, { notes: "Rewritten by Covey's build: its signature is removed." }],
+];
+
+/** The VPN core links modules under the GPL, so the program as a whole has that licence. */
+const CORE = "bin/xray";
+
 const [output, version, architecture, app, lists, runtime, ...programs] = process.argv.slice(2);
 const text = (file) => readFileSync(file, "utf8");
 const apache = [{ license: { id: "Apache-2.0" } }];
@@ -50,7 +59,8 @@ function java() {
         known.get(file) ?? fail(`${file} is left from an earlier build. Delete node/target.`);
       const hash = createHash("sha256").update(readFileSync(`${app}/lib/${file}`));
       const hashes = [{ alg: "SHA-256", content: hash.digest("hex") }];
-      return component("library", name, version, purl, licenses, { group, hashes });
+      const pedigree = REWRITTEN.find(([pattern]) => pattern.test(file))?.[1];
+      return component("library", name, version, purl, licenses, { group, hashes, pedigree });
     });
 }
 
@@ -121,7 +131,12 @@ const bom = {
   version: 1,
   metadata: { component: component("application", "covey", version, purl, apache) },
   components: [
-    ...[...contents.keys()].map((name) => ({ type: "application", "bom-ref": name, name })),
+    ...[...contents.keys()].map((name) => ({
+      type: "application",
+      "bom-ref": name,
+      name,
+      licenses: name === CORE ? [{ license: { id: "GPL-3.0-or-later" } }] : undefined,
+    })),
     ...libraries.values(),
   ],
   dependencies: [
@@ -136,6 +151,8 @@ const terms = ({ licenses }) =>
   licenses.map((each) => each.expression ?? each.license.id ?? each.license.name).join(", ");
 const list = [
   `Covey ${version} for ${architecture} is licensed under Apache-2.0. It contains the software below.`,
+  `The VPN core, ${CORE}, is a separate program. It is distributed under GPL-3.0-or-later, whose text`,
+  "is in GPL-3.0.txt. Its complete source is covey-vpn-core-source.tar.gz, in the same release.",
   "Licence texts are at the end of this file, in runtime/legal, and in the jars that bring one.",
   "The source of each part is available under the name and version given here: from Maven Central",
   "(lib), npm (console), the Go module proxy (bin) and Eclipse Adoptium (runtime).",

@@ -46,7 +46,12 @@ final class ReleaseTest {
                     .doesNotContain("junit", "vitest");
             assertThat(run("tar -xzOf %s/%s.tar.gz covey/share/legal/third-party.txt".formatted(RELEASE, name)))
                     .containsPattern("github.com/sagernet/sing v\\S+ +GPL-3.0-or-later");
+            assertThat(run("tar -xzOf %s/%s.tar.gz covey/share/legal/GPL-3.0.txt".formatted(RELEASE, name)))
+                    .contains("GNU GENERAL PUBLIC LICENSE");
+            assertThat(bill.findValues("pedigree")).hasSizeGreaterThan(1);
         }
+        assertThat(run("tar -tzf %s/covey-vpn-core-source.tar.gz".formatted(RELEASE)))
+                .contains("/hook.go", "/vendor/github.com/sagernet/sing/LICENSE");
     }
 
     private static String run(String script) {
