@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { Link } from "react-router";
 import { moveTo } from "~/platform/api/moved";
 import { linked } from "~/platform/api/paths";
 import type { ApiProblem } from "~/platform/api/problem";
@@ -37,13 +38,23 @@ export function ConnectionBanner() {
     );
   }
   if (banner === null) {
-    return null;
+    return <IncompleteLists />;
   }
   return banner.kind === "quorum" ? (
     <NoQuorum seconds={banner.seconds} />
   ) : (
     <Lost since={banner.since} problem={banner.problem} />
   );
+}
+
+/** Any list may lack a resource while its stored row is unreadable. */
+function IncompleteLists() {
+  const self = useItems("clusters").items.find((cluster) => cluster.self);
+  return self?.status.warnings.some((warning) => warning.includes("covey repair list")) ? (
+    <Notice tone="bad" banner live title="Lists may be incomplete.">
+      They leave out what has an <Link to="/settings/repair">unreadable row</Link>.
+    </Notice>
+  ) : null;
 }
 
 /**

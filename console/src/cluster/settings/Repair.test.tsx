@@ -19,3 +19,11 @@ test("an unreadable row is deleted only after a warning", async ({ page, enter, 
   await page.getByRole("button", { name: "Accept the loss" }).click();
   await expect(page.getByText("No row is unreadable.")).toBeVisible();
 });
+
+test("every page says that lists may be incomplete", async ({ page, enter, cluster }) => {
+  const { id } = await cluster.api<{ id: string }>("POST", "users", { name: "anna" });
+  await cluster.control("damage", { row: `r/user/${id}` });
+  await enter("/clusters/self/users");
+  await cluster.advance(10_000);
+  await expect(page.getByText("Lists may be incomplete.")).toBeVisible();
+});
