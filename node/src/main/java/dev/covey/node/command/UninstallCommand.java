@@ -24,7 +24,7 @@ final class UninstallCommand implements Runnable {
     @Mixin
     GlobalOptions connection = new GlobalOptions();
 
-    @Option(names = "--keep-data", description = "Keep the data directory.")
+    @Option(names = "--keep-data", description = "Keep the data directory and the stopped containers.")
     boolean keepData;
 
     @Option(
@@ -37,7 +37,7 @@ final class UninstallCommand implements Runnable {
         if (!yes) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "This deletes the node and its keys without asking the cluster. If it is still a member, run 'covey leave' first, which says who depends on it. Add --yes to confirm.");
+                    "This deletes the node, its keys and its containers without asking the cluster. If it is still a member, run 'covey leave' first, which says who depends on it. Add --yes to confirm.");
         }
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         Path home = InstallDirectory.find();
@@ -51,18 +51,21 @@ final class UninstallCommand implements Runnable {
                     .note("If the cluster goes on without this machine, run 'covey node remove %s' on a master."
                             .formatted(ShellWords.lastArgument(node.name())));
             if (!keepData) {
-                erase(directory);
+                requireNothingToKeep(directory);
+                NodeRetirement.deleteWorkloads(directory, node);
+                directory.erase();
             }
         });
         if (directory.isRetired() && !keepData) {
             directory.lock().close();
             stopWitnesses(directory);
-            erase(directory);
+            requireNothingToKeep(directory);
+            directory.erase();
         }
         connection.output().deleted(directory.root().toString(), removeProgram(home));
     }
 
-    private static void erase(DataDirectory directory) {
+    private static void requireNothingToKeep(DataDirectory directory) {
         if (VolumeStore.hasData(directory.guests().resolve("volumes"))) {
             throw new CliException(
                     ExitCode.FAILED,
@@ -75,7 +78,6 @@ final class UninstallCommand implements Runnable {
                     "The node is stopped, but its data includes the backup %s. Move your backups elsewhere and try again, or use --keep-data."
                             .formatted(backup));
         });
-        directory.erase();
     }
 
     private static void stopWitnesses(DataDirectory directory) {

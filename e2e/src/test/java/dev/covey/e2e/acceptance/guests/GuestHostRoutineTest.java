@@ -43,6 +43,7 @@ final class GuestHostRoutineTest {
             LabHost worker = joinWhileTheMasterRestarts(lab);
             backupNeedsItsDisk(lab);
             patchAndReboot(lab, worker);
+            uninstallLeavesNoContainer(lab);
         });
     }
 
@@ -108,6 +109,12 @@ final class GuestHostRoutineTest {
 
         worker.run(BOUND, "touch /run/reboot-required; systemctl restart covey");
         VpnTestCluster.until("the list shows it", () -> lab.covey("nodes").contains("needs reboot"));
+    }
+
+    private static void uninstallLeavesNoContainer(GuestLab lab) {
+        assertThat(lab.master.run(BOUND, "podman ps -aq")).isNotBlank();
+        lab.covey("uninstall --yes");
+        assertThat(lab.master.run(BOUND, "podman ps -aq")).isBlank();
     }
 
     private static void cyclePower(GuestLab lab, LabHost node) {
