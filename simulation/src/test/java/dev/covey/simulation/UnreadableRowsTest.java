@@ -38,8 +38,8 @@ final class UnreadableRowsTest {
     /** Every request or commit needs one of these rows, so their damage takes a restore. */
     private static final Pattern ESSENTIAL = Pattern.compile("[rs]/(cluster/covey|node/n.)|t/.*");
 
-    /** The inbound on w1, or its traffic count, needs these rows. No other row may keep a new user from it. */
-    private static final Pattern FIRST_INBOUND = Pattern.compile("[rs]/(inbound/door|route/near|node/w1)|u/w1");
+    /** The master cannot admit w1 without these rows. No other row may keep a new user from it. */
+    private static final Pattern FIRST_WORKER = Pattern.compile("[rs]/node/w1");
 
     private final ClusterSimulation simulation =
             new ClusterSimulation(1, List.of("n1", "n2", "n3"), List.of("w1", "w2", "w3"));
@@ -99,7 +99,7 @@ final class UnreadableRowsTest {
 
         assertThat(UsageCounter.of(view(), simulation.names().number("boris")).weighted())
                 .as("a new user's traffic")
-                .isIn(FIRST_INBOUND.matcher(row).matches() ? List.of(7L, 27L) : List.of(27L));
+                .isIn(FIRST_WORKER.matcher(row).matches() ? List.of(7L, 27L) : List.of(27L));
         if (KindCatalog.keyOfRow(row).isPresent()) {
             assertThat(simulation.chronicle().lines())
                     .filteredOn(line -> line.contains("event: alarm"))
@@ -115,7 +115,7 @@ final class UnreadableRowsTest {
                 .filteredOn(key -> !key.matches("r/(instance|load-balancer)/.*"))
                 .allMatch(key -> view().get(key).isPresent());
         // An unreadable worker gets no session, so its singleton fails over as from a lost one.
-        String kept = row.matches("[rs]/node/w1") ? "blog" : "(blog|db)";
+        String kept = FIRST_WORKER.matcher(row).matches() ? "blog" : "(blog|db)";
         assertThat(simulation.chronicle().lines())
                 .filteredOn(line -> line.matches(".*: deletes " + kept))
                 .isEmpty();

@@ -3,8 +3,10 @@ package dev.covey.master.platform.dispatch;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.ItemStatus;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
@@ -35,9 +37,9 @@ public interface AssignmentSource extends DispatchFeature {
         return List.of(key.toString());
     }
 
-    /** Returns whether its assignments may have {@linkplain PlacedItem#tags() tags}. */
-    default boolean hasTags() {
-        return false;
+    /** Returns all {@linkplain PlacedItem#tags() tags} that its assignments may have. It decodes no row. */
+    default Set<String> possibleTags(StoreView view) {
+        return Set.of();
     }
 
     /** Returns the resources to rebuild, in order, when this one changes. Workers see them change together. */

@@ -1,10 +1,11 @@
 package dev.covey.master.platform.dispatch;
 
-import dev.covey.master.platform.dispatch.FaultIsolation.Hold;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,18 +50,28 @@ public final class AssignmentUpdater {
                 Key key = new Key(kind, id);
                 if (!catalog.isolation().run(() -> build(resources, key).forEach(catalog::place))) {
                     unbuilt.addAll(source.itemKeys(key));
-                    Stream<String> reports = source.reportRows().stream().map(rows -> rows.rowPrefix() + id);
-                    catalog.isolation()
-                            .holdNodesIn(
-                                    resources.view(),
-                                    Stream.concat(Stream.of(key.specRow(), key.statusRow()), reports),
-                                    source.hasTags() ? Hold.EVERYTHING : Hold.OWN_ITEMS);
+                    hold(resources.view(), source, key);
                 }
             }
         });
         observed.deleteOrphans(
                 resources.view(),
                 item -> unbuilt.contains(item) || catalog.nodeOf(item).isPresent());
+    }
+
+    /**
+     * Holds the nodes that may have a resource's assignments. They must still hear of every shared assignment that they
+     * may use, such as the removal of a user. So a placeholder with all possible tags stands in for the resource. A
+     * held node is never sent that placeholder.
+     */
+    private void hold(StoreView view, AssignmentSource source, Key key) {
+        Stream<String> reports = source.reportRows().stream().map(rows -> rows.rowPrefix() + key.id());
+        for (String node : catalog.isolation()
+                .holdNodesIn(view, Stream.concat(Stream.of(key.specRow(), key.statusRow()), reports))) {
+            catalog.place(
+                    "unreadable/%s/%s".formatted(key, node),
+                    new PlacedItem(node, Item.getDefaultInstance(), source.possibleTags(view)));
+        }
     }
 
     /** Applies changes of these spec and status rows. */

@@ -6,7 +6,10 @@ import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.UnreadableRowException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,7 +36,7 @@ public final class FaultIsolation {
 
     private final RowFaults faults;
     private final Map<String, UnreadableRowException> met = new HashMap<>();
-    private final Map<String, Hold> heldNodes = new HashMap<>();
+    private final Set<String> heldNodes = new HashSet<>();
     private Hold onAllNodes = Hold.NOTHING;
 
     FaultIsolation(RowFaults faults) {
@@ -53,15 +56,17 @@ public final class FaultIsolation {
     }
 
     /**
-     * Holds the nodes whose ids occur in these rows. It searches their bytes, because any of them may be unreadable.
+     * Holds the own items of the nodes whose ids occur in these rows, and returns those ids. It searches the rows'
+     * bytes, because any of them may be unreadable.
      */
-    void holdNodesIn(StoreView view, Stream<String> rows, Hold hold) {
+    List<String> holdNodesIn(StoreView view, Stream<String> rows) {
         String text = rows.flatMap(key -> view.get(key).stream())
                 .map(row -> new String(row.value(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining());
-        view.ids(CoreKinds.NODE).stream()
-                .filter(text::contains)
-                .forEach(node -> heldNodes.merge(node, hold, Hold::max));
+        List<String> nodes =
+                view.ids(CoreKinds.NODE).stream().filter(text::contains).toList();
+        heldNodes.addAll(nodes);
+        return nodes;
     }
 
     void holdAll(Hold hold) {
@@ -69,7 +74,7 @@ public final class FaultIsolation {
     }
 
     Hold holdOf(String node) {
-        return onAllNodes.max(heldNodes.getOrDefault(node, Hold.NOTHING));
+        return onAllNodes.max(heldNodes.contains(node) ? Hold.OWN_ITEMS : Hold.NOTHING);
     }
 
     /** Returns whether a row that has stopped some work has changed since. */

@@ -111,10 +111,15 @@ final class UsageLedger {
         return ledger(node).committed();
     }
 
+    /**
+     * An unreadable mark counts as none, and the next commit replaces it. That may count a node's last batches twice.
+     * Refusing the node instead would leave all its users connected, whatever happens to them.
+     */
     private NodeLedger ledger(String id) {
         return nodes.computeIfAbsent(id, node -> {
             Optional<StoreRow> row = store.view().get(UsageMark.row(node));
-            UsageMark mark = row.map(UsageMark::read).orElse(UsageMark.NONE);
+            UsageMark mark = row.flatMap(stored -> faults.isolate(() -> UsageMark.read(stored)))
+                    .orElse(UsageMark.NONE);
             return new NodeLedger(node, mark, row.map(StoreRow::modRevision).orElse(0L));
         });
     }

@@ -24,6 +24,7 @@ import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.UserCredentials;
 import dev.covey.wire.v1.ChainItem;
@@ -38,7 +39,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Assigns inbounds to their workers. Each assignment is tagged with the inbound's route, which selects the users that
@@ -56,8 +59,9 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
     }
 
     @Override
-    public boolean hasTags() {
-        return true;
+    public Set<String> possibleTags(StoreView view) {
+        return Stream.concat(Stream.of(ANY_INBOUND), view.ids(VpnKinds.ROUTE).stream())
+                .collect(Collectors.toSet());
     }
 
     @Override
