@@ -58,6 +58,11 @@ public record RecoveryRecord(
                 .toList();
     }
 
+    /** Returns whether a recovery or a restore came after a time, so that later changes may be forgotten. */
+    public static boolean happenedSince(StoreView view, Instant time) {
+        return all(view).stream().anyMatch(recovery -> recovery.at().isAfter(time));
+    }
+
     /** Returns the latest recovery that excluded this master. */
     public static Optional<RecoveryRecord> without(StoreView view, String node) {
         return all(view).reversed().stream().filter(r -> r.excluded(node)).findFirst();

@@ -39,7 +39,7 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, InstantSource ti
     private static final String WAIT = "Wait for healthy instances";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    private static final Duration BALANCERS_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration BALANCERS_TIMEOUT = Duration.ofSeconds(60);
 
     @Override
     public String type() {
@@ -109,11 +109,13 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, InstantSource ti
             JobContext context, Resources resources, CreateElasticCluster.Parameters asked, RolloutStatus status)
             throws InterruptedException {
         return switch (status.phase()) {
-            case COMPLETE ->
-                status.message()
-                        + (spec(resources, asked.cluster()).shape().hasWorkerBalancers()
-                                ? awaitBalancers(context, asked.cluster())
-                                : "");
+            case COMPLETE -> {
+                Optional<String> late = awaitBalancers(context, asked.cluster());
+                if (late.isPresent()) {
+                    throw notServed(status.message() + ". " + late.get());
+                }
+                yield status.message();
+            }
             case PAUSED, DEFERRED -> status.message();
             case BLOCKED -> unlessRequested(asked, "instance_stopped", status);
             case SUPERSEDED -> unlessRequested(asked, "superseded", status);
@@ -165,9 +167,9 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, InstantSource ti
 
     /**
      * An instance is healthy once one load balancer says so, and another may answer 503 until its own next check.
-     * Returns a sentence to add to the result if one still does not serve. Blocks.
+     * Returns a sentence if one still does not serve after a minute. Blocks.
      */
-    public String awaitBalancers(JobContext context, String cluster) throws InterruptedException {
+    public Optional<String> awaitBalancers(JobContext context, String cluster) throws InterruptedException {
         long since = clock.nanos();
         List<String> late = BalancerDrainer.workersNotServing(context.resources(), cluster);
         while (!late.isEmpty() && clock.since(since).compareTo(BALANCERS_TIMEOUT) < 0) {
@@ -175,10 +177,15 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, InstantSource ti
             context.step();
             late = BalancerDrainer.workersNotServing(context.resources(), cluster);
         }
-        return late.isEmpty()
-                ? ""
-                : ". The load balancer on '%s' does not serve them yet; see 'covey loadbalancer list'."
-                        .formatted(late.getFirst());
+        return late.stream()
+                .findFirst()
+                .map(worker -> "The load balancer on '%s' does not serve them. See 'covey loadbalancer list'."
+                        .formatted(worker));
+    }
+
+    /** Returns the failure of a deploy whose version stays, but which some clients cannot reach. */
+    public static ProblemException notServed(String why) {
+        return failed("not_served", why);
     }
 
     /** Logs the end of the release command's output, and returns whether the command has ended. */
@@ -215,8 +222,8 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, InstantSource ti
                                     && each.drain().isEmpty()
                                     && each.listener().port() == spec.listener().port());
             if (state.healthy() > 0 && listens) {
-                String late = awaitBalancers(context, cluster);
-                context.log("The previous version is healthy" + (late.isEmpty() ? "." : late));
+                context.log("The previous version is healthy.");
+                awaitBalancers(context, cluster).ifPresent(context::log);
                 return "";
             }
             if (clock.since(since).compareTo(spec.lifecycle().timeout(true)) >= 0) {

@@ -40,6 +40,10 @@ public record ClusterVersion(
     /** The prefix of all these rows. */
     public static final String PREFIX = "e/elastic-version/";
 
+    /** Says why a failed version of a service with data stays. A restore forgets the versions after its backup. */
+    public static final String NOT_ROLLED_BACK =
+            "It was not rolled back, because the cluster was restored and the data may be newer than the last known version. Deploy a working version.";
+
     /**
      * Why a version has failed.
      *

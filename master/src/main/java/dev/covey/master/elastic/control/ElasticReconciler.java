@@ -1,5 +1,6 @@
 package dev.covey.master.elastic.control;
 
+import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.elastic.autoscaler.Autoscaler;
 import dev.covey.master.elastic.autoscaler.LoadSample;
 import dev.covey.master.elastic.balancers.BackendItems;
@@ -139,10 +140,26 @@ final class ElasticReconciler {
                 new InternalClients(all, before.drains(), loads).applyTo(observedMembers.members());
         Optional<ClusterVersion.Failure> failure =
                 new FailureDetector(spec, before, resources, context.time()).detect(members);
-        ElasticState after = failure.isPresent() && before.proven().isPresent()
-                ? rollBack(failure.get().message())
-                : converge(observedMembers, members, release.notice(), most);
-        return save(after, failure);
+        if (failure.isPresent() && before.proven().isPresent()) {
+            if (!mayBeOlderThanData(before.proven().get(), members)) {
+                return save(rollBack(failure.get().message()), failure);
+            }
+            failure = failure.map(cause -> new ClusterVersion.Failure(
+                    cause.message() + " " + ClusterVersion.NOT_ROLLED_BACK, cause.instance(), cause.node()));
+        }
+        return save(converge(observedMembers, members, release.notice(), most), failure);
+    }
+
+    /**
+     * Returns whether a rollback would start a version from before a restore on data that may have been converted
+     * since.
+     */
+    private boolean mayBeOlderThanData(Version proven, List<ElasticMember> members) {
+        Instant created =
+                versions.find(proven.number()).map(ClusterVersion::createdAt).orElse(Instant.MIN);
+        return spec.shape() instanceof WorkloadShape.StatefulService
+                && members.stream().anyMatch(member -> member.version() != proven.number())
+                && RecoveryRecord.happenedSince(resources.view(), created);
     }
 
     private ElasticState converge(

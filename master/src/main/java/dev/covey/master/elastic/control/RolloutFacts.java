@@ -85,7 +85,8 @@ record RolloutFacts(
         }
         if (failure().isPresent()) {
             boolean restored = spec.version() < version
-                    || history.stream().anyMatch(each -> each.healthy() && each.number() < version);
+                    || (spec.version() > version
+                            && history.stream().anyMatch(each -> each.healthy() && each.number() < version));
             return restored ? RolloutPhase.ROLLED_BACK : RolloutPhase.FAILED;
         }
         if (spec.version() != version) {

@@ -1,6 +1,8 @@
 package dev.covey.master.elastic.projects;
 
+import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.elastic.clusters.RolloutJob;
+import dev.covey.master.elastic.control.ClusterVersion;
 import dev.covey.master.elastic.control.ProjectVersion;
 import dev.covey.master.elastic.control.ProjectVersion.DeployPhase;
 import dev.covey.master.guests.images.ImagePull;
@@ -14,6 +16,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.StoredJson;
@@ -127,21 +130,38 @@ public record ProjectDeployJob(
                 versions.stream()
                         .filter(each -> version.rollbackTo().equals(Optional.of(each.number())))
                         .findFirst());
-        if (version.phase() == DeployPhase.DEPLOYING) {
-            try {
-                job.stage(DEPLOY);
-                new ProjectRollout(this, job, target, ProjectRollout.Direction.FORWARD).run();
-                return finish(job, target, version, previous);
-            } catch (ProblemException e) {
-                job.confirmLeadership(); // the next master goes on instead
-                record(
-                        job,
-                        order.id(),
-                        previous.isPresent() ? DeployPhase.ROLLING_BACK : DeployPhase.FAILED,
-                        e.problem().message());
-            }
+        if (version.phase() != DeployPhase.DEPLOYING) {
+            throw failure(job, target, previous);
         }
-        throw failure(job, target, previous);
+        var rollout = new ProjectRollout(this, job, target, ProjectRollout.Direction.FORWARD);
+        String result;
+        try {
+            job.stage(DEPLOY);
+            rollout.run();
+            result = finish(job, target, version, previous);
+        } catch (ProblemException e) {
+            job.confirmLeadership(); // the next master goes on instead
+            boolean outdated = previous.filter(old -> mayBeOlderThanData(job.resources(), target, old))
+                    .isPresent();
+            record(
+                    job,
+                    order.id(),
+                    previous.isPresent() && !outdated ? DeployPhase.ROLLING_BACK : DeployPhase.FAILED,
+                    e.problem().message() + (outdated ? " " + ClusterVersion.NOT_ROLLED_BACK : ""));
+            throw failure(job, target, previous);
+        }
+        if (rollout.notServed().isPresent()) {
+            throw RolloutJob.notServed(result + " " + rollout.notServed().get());
+        }
+        return result;
+    }
+
+    private static boolean mayBeOlderThanData(Resources resources, ProjectTarget target, ProjectVersion version) {
+        return RecoveryRecord.happenedSince(resources.view(), version.createdAt())
+                && target.definition().services().stream()
+                        .flatMap(service -> target.existing(resources, service.name()).stream())
+                        .anyMatch(service ->
+                                service.spec().definition().shape() instanceof WorkloadShape.StatefulService);
     }
 
     /** A deploy that has changed nothing leaves no version. */

@@ -22,6 +22,7 @@ import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -70,6 +71,7 @@ final class ProjectRollout {
     private final Map<String, Written> written = new HashMap<>();
     private final Set<String> ready = new HashSet<>();
     private final Map<String, String> lastMessages = new HashMap<>();
+    private final List<String> notServed = new ArrayList<>();
 
     ProjectRollout(ProjectDeployJob owner, JobContext job, ProjectTarget target, Direction direction) {
         this.owner = owner;
@@ -105,6 +107,11 @@ final class ProjectRollout {
             owner.rollouts().pause().accept(POLL_INTERVAL);
         }
         commit("clean up", "name " + target.name(), new DeploySteps(target, owner.seals())::cleanUp);
+    }
+
+    /** Says which healthy service a load balancer does not serve. A rollback would not repair that. */
+    Optional<String> notServed() {
+        return notServed.stream().findFirst();
     }
 
     private void commit(String step, String detail, Consumer<ChangeSequence> work) throws InterruptedException {
@@ -231,11 +238,11 @@ final class ProjectRollout {
             job.log(name + ": It has exited with 0, and is not started again.");
             return true;
         }
-        String late = direction == Direction.FORWARD && spec.shape().hasWorkerBalancers()
-                ? owner.rollouts().awaitBalancers(job, service.id())
-                : "";
-        job.log("%s: %s healthy%s"
-                .formatted(name, ElasticStatusBuilder.instancesAre(state.healthy()), late.isEmpty() ? "." : late));
+        String healthy = "%s: %s healthy.".formatted(name, ElasticStatusBuilder.instancesAre(state.healthy()));
+        if (direction == Direction.FORWARD) {
+            owner.rollouts().awaitBalancers(job, service.id()).ifPresent(why -> notServed.add(healthy + " " + why));
+        }
+        job.log(healthy);
         return true;
     }
 

@@ -3,15 +3,19 @@ package dev.covey.master.elastic.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.elastic.clusters.DeleteElasticCluster;
 import dev.covey.master.elastic.clusters.StartRun;
 import dev.covey.master.guests.instances.DeleteInstance;
 import dev.covey.master.guests.volumes.DeleteVolume;
 import dev.covey.master.guests.volumes.DetachVolume;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreTransaction;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -64,6 +68,26 @@ final class StatefulClusterTest {
         assertThat(cluster.state().refused()).isEqualTo(2);
         assertThat(cluster.running("one")).isOne();
         assertThat(cluster.state().healthy()).isOne();
+    }
+
+    @Test
+    void afterARestoreAFailedVersionIsNotRolledBackOntoDataThatMayBeNewer() {
+        cluster.pass(10).crashing = true;
+        var restore = new RecoveryRecord(
+                2, cluster.bench.clock.instant(), "root", "m1", "m1", List.of(), new RecoveryRecord.LogPosition(1, 1));
+        var _ = cluster.bench.store.commit(StoreTransaction.of(List.of(), List.of(restore.put()), "test", "restore"));
+
+        cluster.patch(ROLLING.formatted("broken"));
+        cluster.pass(200);
+
+        assertThat(cluster.running("one")).isZero();
+        Resources resources = cluster.bench.resources();
+        RolloutStatus status = RolloutStatus.of(
+                resources, resources.find(CoreKinds.CLUSTER, "web").id(), 2, cluster.bench.clock.instant());
+        assertThat(status.phase()).isEqualTo(RolloutPhase.FAILED);
+        assertThat(status.message()).contains("It was not rolled back");
+        cluster.patch(ROLLING.formatted("two"));
+        assertThat(cluster.pass(40).state().hasProven(3)).isTrue();
     }
 
     @Test
