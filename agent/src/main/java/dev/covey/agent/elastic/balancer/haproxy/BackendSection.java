@@ -30,6 +30,16 @@ final class BackendSection {
             + " application/javascript application/json application/ld+json application/manifest+json application/xml"
             + " application/rss+xml application/atom+xml application/wasm image/svg+xml";
 
+    /**
+     * Sends the connection preface with an empty SETTINGS frame, and expects the server's SETTINGS frame (RFC 9113,
+     * 3.4). An HTTP/1 server fails this. A gRPC server passes it, although it answers no GET.
+     */
+    private static final List<String> HTTP2_CHECK = List.of(
+            "option tcp-check",
+            "tcp-check connect",
+            "tcp-check send-binary 505249202a20485454502f322e300d0a0d0a534d0d0a0d0a000000040000000000",
+            "tcp-check expect min-recv 9 on-error \"The instance does not speak HTTP/2\" rbinary ^......0400");
+
     private final BalancerItem balancer;
     private final BackendPolicy policy;
 
@@ -110,6 +120,8 @@ final class BackendSection {
             rules.add("http-check send meth GET uri %s ver HTTP/1.1 hdr Host %s"
                     .formatted(balancer.getHealthPath(), policy.healthHost()));
             rules.add("http-check expect status " + policy.healthStatus());
+        } else if (policy.http2()) {
+            rules.addAll(HTTP2_CHECK);
         }
         return rules;
     }

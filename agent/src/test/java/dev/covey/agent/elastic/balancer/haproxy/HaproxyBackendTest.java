@@ -264,6 +264,12 @@ final class HaproxyBackendTest {
     }
 
     @Test
+    void aMemberThatSpeaksNoHttp2IsNotHealthyIfTheServiceNeedsThat() {
+        balancer.getBackendBuilder().setHttp2(true);
+        awaitFailure("The instance does not speak HTTP/2");
+    }
+
+    @Test
     void aSessionStaysOnItsMemberUntilThatDrains() throws Exception {
         balancer.getBackendBuilder().setStickyCookie("covey-b");
         awaitMembers();
