@@ -68,6 +68,9 @@ final class RestoreCommand implements Runnable {
     @Option(names = "--service", description = "Run as a background service.")
     boolean service;
 
+    @Option(names = "--force", description = "Restore even if the cluster still runs on its old masters.")
+    boolean force;
+
     private final Clock clock = Clock.system();
 
     @Override
@@ -91,6 +94,14 @@ final class RestoreCommand implements Runnable {
         BackupRestorer restorer = new BackupRestorer(directory, clock, IdGenerator.secure());
         NodePlan plan = options.plan(BackupRestorer.formerAddress(archive));
         NodePlan.check(plan.faults(directory.root(), Set.of(NodeRole.MASTER), clock.instant()));
+        if (!force && !directory.isRetired()) {
+            restorer.runningMaster(archive).ifPresent(master -> {
+                throw new CliException(
+                        ExitCode.CONFLICT,
+                        "The cluster still runs on master '%s'. A restored copy could take its workers and delete its backups. Stop the old masters first, or add --force."
+                                .formatted(master));
+            });
+        }
         NodeFile node = restorer.restore(archive, plan);
         output.note("Cluster '%s' restored to its state at %s. This machine is its node '%s', at %s."
                 .formatted(

@@ -13,6 +13,7 @@ import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.node.bootstrap.NodePlan;
+import dev.covey.node.contact.EpochClient;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
@@ -35,7 +36,9 @@ import dev.covey.store.OfflineStore;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Restores a backup into an empty data directory as a single-master cluster. This machine takes the id of the master
@@ -63,7 +66,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
             Resource<NodeSpec, NodeStatus> old = resources(archive.state())
                     .require(CoreKinds.NODE, archive.origin().node());
             NodeFile node = node(archive, old, plan);
-            P256Key key = identity(archive, node);
+            P256Key key = identity(archive);
             KeySpace state = state(archive, node, key.pin());
             new OfflineStore(
                             InstallDirectory.etcd(),
@@ -80,6 +83,28 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
             }
             throw e;
         }
+    }
+
+    /**
+     * Returns the name of a master of the backup's cluster that still answers with a quorum. Blocks for some seconds.
+     */
+    public Optional<String> runningMaster(BackupArchive archive) {
+        List<RecoveryPeer> masters = RecoveryPeer.of(resources(archive.state()), "");
+        P256Key key = P256Key.generate();
+        var replies = new EpochClient(issue(archive, key))
+                .ask(masters.stream().map(RecoveryPeer::masterAddress).toList());
+        return IntStream.range(0, masters.size())
+                .filter(i -> replies.get(i) instanceof EpochClient.EpochReply.Answer answer
+                        && answer.staleSeconds().isEmpty())
+                .mapToObj(i -> masters.get(i).name())
+                .findFirst();
+    }
+
+    private NodeIdentity issue(BackupArchive archive, P256Key key) {
+        var order = CertificateTemplate.node(
+                archive.origin().cluster(), archive.origin().node(), key.publicKey(), Set.of(), Set.of());
+        return new NodeIdentity(
+                key, archive.keys().authority().issue(order, clock.instant(), ids::secret), archive.authorities());
     }
 
     /** Returns the public address of the master that wrote the backup. */
@@ -116,12 +141,10 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
                 false);
     }
 
-    private P256Key identity(BackupArchive archive, NodeFile node) {
+    private P256Key identity(BackupArchive archive) {
         IdentityDirectory identities = new IdentityDirectory(directory.pki());
         P256Key key = identities.key();
-        var order = CertificateTemplate.node(node.clusterId(), node.nodeId(), key.publicKey(), Set.of(), Set.of());
-        var chain = archive.keys().authority().issue(order, clock.instant(), ids::secret);
-        identities.store(new NodeIdentity(key, chain, archive.authorities()));
+        identities.store(issue(archive, key));
         new MasterKeyFiles(directory.pki()).store(archive.keys(), key);
         return key;
     }

@@ -11,7 +11,10 @@ import dev.covey.model.cluster.BackupSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +24,7 @@ import java.util.Optional;
  * @param fetched whether the file is a temporary download
  */
 public record FetchedBackup(Path file, String name, boolean fetched) implements AutoCloseable {
+    private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
 
     /**
      * Locates or downloads a backup.
@@ -31,7 +35,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
     public static FetchedBackup of(String from, Optional<S3Credentials> access, Path near, InstantSource clock) {
         try {
             if (from.startsWith(BackupSchedule.BUCKET)) {
-                return download(from, access, near, new BackupTargetResolver(clock));
+                return download(from, access, near, clock);
             }
             Path path = Path.of(from).toAbsolutePath();
             if (!Files.exists(path)) {
@@ -40,7 +44,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
             if (!Files.isDirectory(path)) {
                 return new FetchedBackup(path, from, false);
             }
-            String name = newest(new BackupTargetResolver(clock).at(path.toString(), access), from);
+            String name = newest(new BackupTargetResolver(clock).at(path.toString(), access), from, clock.instant());
             return new FetchedBackup(path.resolve(name), name, false);
         } catch (IOException e) {
             throw failed(from, String.valueOf(e.getMessage()));
@@ -50,14 +54,13 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
         }
     }
 
-    private static FetchedBackup download(
-            String from, Optional<S3Credentials> access, Path near, BackupTargetResolver resolver)
+    private static FetchedBackup download(String from, Optional<S3Credentials> access, Path near, InstantSource clock)
             throws IOException, InterruptedException {
         int slash = from.lastIndexOf('/');
         String last = from.substring(slash + 1);
         boolean one = ArchiveName.parse(last).isPresent();
-        BackupTarget target = resolver.at(one ? from.substring(0, slash) : from, access);
-        String name = one ? last : newest(target, from);
+        BackupTarget target = new BackupTargetResolver(clock).at(one ? from.substring(0, slash) : from, access);
+        String name = one ? last : newest(target, from, clock.instant());
         Path file = Files.createTempFile(existingAncestor(near), ".covey-", ".backup");
         try {
             target.get(name, file);
@@ -77,11 +80,27 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
         return above == null ? Path.of("/") : above;
     }
 
-    private static String newest(BackupTarget target, String from) throws IOException, InterruptedException {
-        return BackupLister.in(target).stream()
-                .findFirst()
-                .map(file -> file.name().toString())
-                .orElseThrow(() -> failed(from, "there is none"));
+    /** Refuses to guess between clusters, or between backups whose dates cannot all be right. */
+    private static String newest(BackupTarget target, String from, Instant now)
+            throws IOException, InterruptedException {
+        List<ArchiveName> all = BackupLister.in(target).stream()
+                .map(BackupLister.SavedFile::name)
+                .toList();
+        ArchiveName newest = all.stream().findFirst().orElseThrow(() -> failed(from, "there is none"));
+        for (ArchiveName other : all) {
+            if (!other.cluster().equals(newest.cluster())) {
+                throw failed(
+                        from,
+                        "it has backups of several clusters, such as %s and %s. Name the file"
+                                .formatted(newest, other));
+            }
+            if (newest.savedAt().isAfter(now.plus(CLOCK_TOLERANCE))
+                    && !other.savedAt().isAfter(now)) {
+                throw failed(
+                        from, "%s is dated in the future, so %s may be newer. Name the file".formatted(newest, other));
+            }
+        }
+        return newest.toString();
     }
 
     private static ProblemException failed(String from, String why) {

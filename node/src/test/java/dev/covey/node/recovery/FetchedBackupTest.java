@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -75,7 +76,7 @@ class FetchedBackupTest {
                 from,
                 Optional.of(credentials),
                 disk.resolve("not/there/yet"),
-                InstantSource.fixed(RecoveryFixture.NOW));
+                InstantSource.fixed(Instant.parse("2031-01-03T00:00:00Z")));
     }
 
     @Test
@@ -102,5 +103,16 @@ class FetchedBackupTest {
         fetch(disk.toString()).close();
         assertThat(fetch(disk.toString()).file()).isEqualTo(newest).exists();
         assertThatThrownBy(() -> fetch(disk.resolve("none").toString())).hasMessageContaining("there is none");
+    }
+
+    @Test
+    void theNewestBackupIsNotGuessed() throws IOException {
+        String past = "covey-c0ffee00-20010101T030000Z.backup";
+        Files.writeString(disk.resolve(past), "real");
+        Path future = Files.writeString(disk.resolve(past.replace("2001", "2099")), "made with a wrong clock");
+        assertThatThrownBy(() -> fetch(disk.toString())).hasMessageContainingAll("dated in the future", past);
+
+        Files.move(future, disk.resolve(past.replace("c0ffee00", "decaf000")));
+        assertThatThrownBy(() -> fetch(disk.toString())).hasMessageContainingAll("several clusters", past);
     }
 }

@@ -86,7 +86,8 @@ final class SharedAccountChapter {
         spare.run("printf 'an iron, often' > /root/passphrase");
         TestMachines.ready(
                 spare,
-                machines.start(spare, "restored", "backup restore /root/saved --passphrase-file /root/passphrase"));
+                machines.start(
+                        spare, "restored", "backup restore /root/saved --passphrase-file /root/passphrase --force"));
         assertHistoryAgrees(spare);
     }
 

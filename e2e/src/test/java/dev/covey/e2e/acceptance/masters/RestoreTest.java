@@ -63,9 +63,11 @@ final class RestoreTest {
         String name = file.substring(file.indexOf("covey-")).strip();
         String content = one.run("base64 -w 0 /root/backups/" + name);
         String oldKeys = one.run("cat /var/lib/covey/pki/node.key /var/lib/covey/pki/node.crt");
+        two.run("echo '" + content + "' | base64 -d > /root/saved");
+        assertThat(two.tried(BOUND, PASSPHRASE + machines.command("backup restore /root/saved")))
+                .contains("still runs on master 'one'");
         one.powerOff();
 
-        two.run("echo '" + content + "' | base64 -d > /root/saved");
         two.run("echo '" + oldKeys + "' > /root/old.pem");
     }
 

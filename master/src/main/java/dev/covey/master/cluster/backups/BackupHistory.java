@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.backups;
 
+import dev.covey.master.cluster.certificates.StartRotation;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.Resource;
 import dev.covey.model.StoredAt;
@@ -20,9 +21,12 @@ import java.util.Optional;
  *
  * @param schedule the destination and times of backups; empty if none is configured
  * @param operations the backup operations, including failed ones, newest first
+ * @param authorityReplaced when the last rotation of the CA ended; nodes would not trust a cluster from an older backup
  */
 public record BackupHistory(
-        Optional<BackupSchedule> schedule, List<Resource<OperationSpec, OperationStatus>> operations) {
+        Optional<BackupSchedule> schedule,
+        List<Resource<OperationSpec, OperationStatus>> operations,
+        Optional<Instant> authorityReplaced) {
 
     /** The parameters of a backup; {@code to} overrides the configured destination. */
     @StoredAt("parameters/backup")
@@ -44,7 +48,13 @@ public record BackupHistory(
                 resources.list(CoreKinds.OPERATION).stream()
                         .filter(operation -> isUsual(operation.spec()))
                         .sorted(Comparator.comparing(BackupHistory::begun).reversed())
-                        .toList());
+                        .toList(),
+                resources.list(CoreKinds.OPERATION).stream()
+                        .filter(operation -> operation.spec().type().equals(StartRotation.AUTHORITY)
+                                && state(operation) == State.SUCCEEDED)
+                        .flatMap(operation -> operation.status().orElseThrow().stages().stream())
+                        .flatMap(stage -> stage.endedAt().stream())
+                        .max(Comparator.naturalOrder()));
     }
 
     private static boolean isUsual(OperationSpec operation) {
@@ -84,7 +94,7 @@ public record BackupHistory(
 
     /**
      * Returns when the next backup is due, possibly in the past; empty if one is running or none is scheduled. An
-     * unsuccessful backup is retried after an hour.
+     * unsuccessful backup is retried after an hour, and one follows each rotation of the CA.
      */
     public Optional<Instant> next() {
         Optional<Duration> period = period();
@@ -96,7 +106,10 @@ public record BackupHistory(
             return Optional.empty();
         }
         Duration pause = state(newest) == State.SUCCEEDED ? period.get() : AGAIN;
-        return Optional.of(begun(newest).plus(pause));
+        Instant regular = begun(newest).plus(pause);
+        return authorityReplaced
+                .filter(at -> at.isAfter(begun(newest)) && at.isBefore(regular))
+                .or(() -> Optional.of(regular));
     }
 
     private Optional<Duration> period() {

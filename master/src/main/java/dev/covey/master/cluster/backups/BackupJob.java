@@ -180,13 +180,17 @@ public final class BackupJob implements OperationJob {
                 file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    /** Deletes old backups. A failure here does not fail the new backup. */
+    /**
+     * Deletes old backups. A failure here does not fail the new backup. Those with a later date were made while the
+     * clock was wrong, and must not displace the real ones.
+     */
     private static void tidy(JobContext context, BackupTarget target, ArchiveName newest, int keep)
             throws InterruptedException {
         try {
             List<ArchiveName> own = BackupLister.in(target).stream()
                     .map(BackupLister.SavedFile::name)
-                    .filter(name -> name.cluster().equals(newest.cluster()))
+                    .filter(name -> name.cluster().equals(newest.cluster())
+                            && !name.savedAt().isAfter(newest.savedAt()))
                     .toList();
             for (ArchiveName old : own.subList(Math.min(keep, own.size()), own.size())) {
                 target.delete(old.toString());

@@ -3,6 +3,7 @@ package dev.covey.master.cluster.backups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.master.cluster.certificates.StartRotation;
 import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobRegistry;
@@ -12,6 +13,7 @@ import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.cluster.OperationStatus.State;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.vpn.VpnKinds;
@@ -28,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,6 +155,36 @@ class BackupsTest {
         Files.writeString(place.resolve("notes.txt"), "not ours");
         perform();
         assertThat(files()).hasSize(3).contains(place.resolve("notes.txt"));
+    }
+
+    @Test
+    void aBackupFromATimeWhenTheClockWasWrongDisplacesNoRealOne() throws IOException {
+        Files.writeString(Files.createDirectories(place).resolve("covey-c0ffee00-20990101T030000Z.backup"), "");
+        schedule(24, 1);
+        perform();
+
+        assertThat(files()).hasSize(2);
+    }
+
+    @Test
+    void aRotationOfTheAuthorityIsFollowedByABackup() {
+        schedule(24, 7);
+        perform();
+        bench.clock.advance(Duration.ofHours(1));
+        Optional<Instant> now = Optional.of(bench.clock.instant());
+        var stage = new OperationStatus.Stage("last", OperationStatus.State.SUCCEEDED, "", now, now);
+        bench.seed
+                .create("rotation", OperationSpec.of(StartRotation.AUTHORITY, "", "anna", Map.of()))
+                .status(
+                        CoreKinds.OPERATION,
+                        "rotation",
+                        new OperationStatus(OperationStatus.State.SUCCEEDED, 1, List.of(stage), List.of(), ""));
+        bench.clock.advance(Duration.ofSeconds(1));
+        bench.settle();
+
+        assertThat(bench.started).hasSize(2);
+        perform();
+        assertThat(bench.started).hasSize(2);
     }
 
     @Test
