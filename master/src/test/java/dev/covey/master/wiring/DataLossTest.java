@@ -2,6 +2,9 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.upgrade.RebootProgress;
+import dev.covey.master.guests.instances.InstanceDataLoss;
+import dev.covey.master.platform.command.DataLossGuard;
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.CoreKinds;
@@ -18,6 +21,7 @@ import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.wire.v1.ArchiveReply;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.StoredBackup;
@@ -137,6 +141,33 @@ final class DataLossTest {
                         spec -> spec.with(spec.options().withVolumes(List.of(new VolumeMount("stale", "/data")))))
                 .change(GuestKinds.VOLUME, "stale", spec -> spec.attachedTo(db))
                 .status(CoreKinds.NODE, "w4", new NodeStatus(NodeStatus.State.LOST, cluster.now(), "", "1", List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            POST volumes/files:detach | volume detach files | outdated copy of its data
+            PATCH instances/search {'class': 'keep'} | instance update search --class keep --no-wait | no longer fails
+            """)
+    void soDoesAChangeThatEndsAProtection(String request, String command, String loss) {
+        cluster.write("POST volumes {'name': 'files', 'bytes': 536870912}");
+        String settings = "'image': 'web', 'running': false, 'volumes': [{'volume': 'files', 'path': '/data'}]";
+        for (String fields : List.of("'name': 'wiki', 'protect': true", "'name': 'search', 'class': 'singleton'")) {
+            String id = cluster.write("POST instances {%s, %s}".formatted(fields, settings));
+            cluster.seed.status(GuestKinds.INSTANCE, id, new InstanceStatus(InstanceStatus.State.STOPPED, "w1", ""));
+        }
+
+        aChangeThatDestroysDataIsMarkedAndNeedsAConfirmation(request, command, loss);
+    }
+
+    @Test
+    void aRebootThatMovesAReplicaIsMarked() {
+        var progress = new RebootProgress("reboot", List.of("w1"), Optional.empty());
+        assertThat(new DataLossGuard(InstanceDataLoss.RULES, false)
+                        .losses(
+                                new Resources(cluster.local.fixture.store.view()),
+                                List.of(new RowMutation.Put(RebootProgress.ROW, progress))))
+                .hasSize(2)
+                .anyMatch(loss -> loss.contains("'cache'"));
     }
 
     private void operation(String id, String type, Map<String, String> parameters, OperationStatus.State state) {

@@ -155,7 +155,7 @@ public final class NodeCommands {
         } else {
             CellFormatter.texts(Api.Plan.of(plan).effects()).forEach(output::note);
             confirm.ask("Reboot these machines");
-            ApiReply started = globalOptions.client().post(path, reboot.request());
+            ApiReply started = confirm.client(globalOptions).post(path, reboot.request());
             output.note("The masters go on without this command. See 'covey operation show %s'."
                     .formatted(CellFormatter.text(Api.Operation.of(started).id())));
 

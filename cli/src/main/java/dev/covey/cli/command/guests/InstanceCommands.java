@@ -224,9 +224,9 @@ public final class InstanceCommands {
                             required = true,
                             paramLabel = "NODE",
                             description = "The worker that has its disk, or its own worker for a new disk.")
-                    String from) {
-        ApiReply reply = globalOptions
-                .client()
+                    String from,
+            @Mixin ConfirmOption confirm) {
+        ApiReply reply = confirm.client(globalOptions)
                 .post(ApiRequests.of(ALL, name) + ":recover", new Api.RecoverInstanceRequest().from(from));
         globalOptions
                 .output()

@@ -157,8 +157,11 @@ public final class VolumeCommands {
                 "Detaches a volume from all of its instances.",
                 "A virtual machine loses it at once, so unmount it there first. A container must be stopped."
             })
-    void detach(@Mixin GlobalOptions options, @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
-        ApiReply reply = options.client().post(ApiRequests.of(ALL, name) + ":detach", Json.object());
+    void detach(
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
+            @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
+        ApiReply reply = confirm.client(options).post(ApiRequests.of(ALL, name) + ":detach", Json.object());
         options.output().done(reply, "Volume '%s' is detached from all of its instances.".formatted(name));
     }
 

@@ -21,9 +21,10 @@ import java.util.Optional;
  * @param first what the first of them was like before its reboot; absent until that reboot is about to be ordered
  */
 @StoredAt(RebootProgress.ROW)
-record RebootProgress(String operation, List<String> remaining, Optional<Before> first) {
+public record RebootProgress(String operation, List<String> remaining, Optional<Before> first) {
 
-    static final String ROW = "upgrade/reboot";
+    /** The key of its row. */
+    public static final String ROW = "upgrade/reboot";
 
     /**
      * What a node and the cluster must return to.
@@ -32,7 +33,7 @@ record RebootProgress(String operation, List<String> remaining, Optional<Before>
      * @param impaired what was out of order already
      * @param guests the names of the resources that must return to the node, by their ids
      */
-    record Before(String boot, List<String> impaired, Map<String, String> guests) {}
+    public record Before(String boot, List<String> impaired, Map<String, String> guests) {}
 
     /** Returns the progress of the operation with this id; empty if a later reboot has begun. */
     static Optional<RebootProgress> of(Resources resources, String operation) {
@@ -41,6 +42,15 @@ record RebootProgress(String operation, List<String> remaining, Optional<Before>
                 .get(ROW)
                 .map(row -> row.decode(RebootProgress.class))
                 .filter(progress -> progress.operation().equals(operation));
+    }
+
+    /** Returns the ids of the nodes that the latest reboot has yet to go through. */
+    public static List<String> nodes(Resources resources) {
+        return resources
+                .view()
+                .get(ROW)
+                .map(row -> row.decode(RebootProgress.class).remaining())
+                .orElse(List.of());
     }
 
     RebootProgress rebooting(Before before) {

@@ -1,6 +1,9 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.cluster.upgrade.RebootProgress;
 import dev.covey.master.guests.instances.status.OwnDiskData;
+import dev.covey.master.guests.instances.status.OwnDiskSearch;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -8,6 +11,7 @@ import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.MemberRequest;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -27,6 +31,9 @@ public final class InstanceDataLoss {
     /** The rules, for the API's command runner. */
     public static final List<DataLossRule> RULES = List.of(
             new DataLossRule(GuestKinds.INSTANCE, InstanceDataLoss::ofInstance),
+            new DataLossRule(GuestKinds.INSTANCE, InstanceDataLoss::ofProtection),
+            new DataLossRule(OwnDiskSearch.CHOICE_PREFIX, InstanceDataLoss::ofDiskChoice),
+            new DataLossRule(RebootProgress.ROW, InstanceDataLoss::ofReboot),
             new DataLossRule(CoreKinds.NODE, InstanceDataLoss::ofNode),
             new DataLossRule(GuestKinds.IMAGE, InstanceDataLoss::ofImage));
 
@@ -50,6 +57,65 @@ public final class InstanceDataLoss {
         return before.list(GuestKinds.WORKER_INSTANCE).stream()
                 .flatMap(old -> loss(old, before, after).stream())
                 .sorted();
+    }
+
+    private static Stream<String> ofProtection(String id, Resources before, Resources after) {
+        var old = before.get(GuestKinds.WORKER_INSTANCE, id);
+        var next = after.get(GuestKinds.WORKER_INSTANCE, id);
+        return old.isEmpty() || next.isEmpty()
+                ? Stream.empty()
+                : Stream.concat(
+                        uncoveredPaths(old.get(), next.get().spec()),
+                        endedFailovers(old.get(), next.get().spec(), before));
+    }
+
+    /** A protected container's data was copied into its volumes, and the original stays below each mount. */
+    private static Stream<String> uncoveredPaths(
+            Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next) {
+        InstanceOptions options = old.spec().options();
+        return options.volumes().stream()
+                .filter(mount -> options.protect() && options.machine().isEmpty() && !next.mounts(mount.volume()))
+                .map(mount ->
+                        "Instance '%s' continues at %s with the files that it had before that volume, which may be an outdated copy of its data."
+                                .formatted(old.name(), mount.path()));
+    }
+
+    /** Containers that share a volume fail over only if all of them are singletons. */
+    private static Stream<String> endedFailovers(
+            Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next, Resources resources) {
+        if (old.spec().kind() != InstanceClass.SINGLETON || next.kind() == InstanceClass.SINGLETON) {
+            return Stream.empty();
+        }
+        return next.options().volumes().stream()
+                .flatMap(
+                        mount -> PlacedVolume.find(resources, mount.volume()).usersBeside(resources, old.id()).stream())
+                .filter(other -> other.spec().kind() == InstanceClass.SINGLETON)
+                .map(other -> "Instance '%s' no longer fails over, because it shares a volume with '%s'."
+                        .formatted(other.name(), old.name()));
+    }
+
+    private static Stream<String> ofDiskChoice(String id, Resources before, Resources after) {
+        var search = new OwnDiskSearch(after);
+        return search.choice(id).filter(node -> !search.isOn(id, node)).stream()
+                .flatMap(_ -> before.list(CoreKinds.NODE).stream())
+                .filter(node -> search.isOn(id, node.id()))
+                .map(node -> "Instance '%s' starts with a new or outdated disk, although worker '%s' has its disk."
+                        .formatted(before.require(GuestKinds.INSTANCE, id).name(), node.name()));
+    }
+
+    /** A worker that shuts down hands its replicas over as in a drain. */
+    private static Stream<String> ofReboot(String unused, Resources before, Resources after) {
+        List<String> nodes = RebootProgress.nodes(after);
+        return before.list(GuestKinds.WORKER_INSTANCE).stream()
+                .filter(instance -> instance.spec().keepsData()
+                        && instance.spec().kind() == InstanceClass.REPLICA
+                        && instance.spec().running()
+                        && instance.spec().placement().node().isEmpty()
+                        && instance.status()
+                                .filter(status -> nodes.contains(status.node()))
+                                .isPresent())
+                .map(instance -> "The own disk of instance '%s' is deleted if another worker has room for it."
+                        .formatted(instance.name()));
     }
 
     /** Other images can be fetched again. */

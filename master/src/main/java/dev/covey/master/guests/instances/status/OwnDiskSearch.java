@@ -84,7 +84,7 @@ public final class OwnDiskSearch {
     }
 
     /** Returns the worker that an administrator has chosen. Any worker could claim a disk to be given its secrets. */
-    Optional<String> choice(String instance) {
+    public Optional<String> choice(String instance) {
         return resources
                 .view()
                 .get(CHOICE_PREFIX + instance)
