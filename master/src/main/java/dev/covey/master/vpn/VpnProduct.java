@@ -25,6 +25,7 @@ import dev.covey.master.vpn.connections.ConnectionLogEndpoints;
 import dev.covey.master.vpn.devices.AddressArbiter;
 import dev.covey.master.vpn.devices.DeviceEndpoints;
 import dev.covey.master.vpn.devices.DeviceRegistry;
+import dev.covey.master.vpn.exits.EndedExits;
 import dev.covey.master.vpn.exits.ExitAssignments;
 import dev.covey.master.vpn.exits.ExitKind;
 import dev.covey.master.vpn.exits.ExitStatusController;
@@ -198,7 +199,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
 
     @Override
     public List<DataLossRule> dataLossRules() {
-        return Stream.concat(Stream.of(CachedEntries.RULE), EndedAddresses.RULES.stream())
+        return Stream.concat(Stream.of(CachedEntries.RULE, EndedExits.RULE), EndedAddresses.RULES.stream())
                 .toList();
     }
 

@@ -88,6 +88,17 @@ final class ExitsApiTest {
         assertThat(scope().peerCredentials(target)).containsExactly(scope().credential(target, "a"));
     }
 
+    @Test
+    void takingAnInboundOutOfTheRouteOfAnExitNeedsAConfirmation() {
+        seed.route("r").node("a", NodeRole.WORKER).inbound("door", "a", "r");
+        create("'proxy': 'socks5://a.example:1', 'routes': ['r']");
+
+        assertThat(List.of(
+                        root.delete("/v1/clusters/self/routes/r"),
+                        root.patch("/v1/clusters/self/inbounds/door", "{\"route\": \"\"}")))
+                .allSatisfy(answer -> assertThat(answer.text()).contains("destroys_data", "no longer uses exit 'e'"));
+    }
+
     private ExitScope scope() {
         return new ExitScope(new Resources(fixture.store.view()), (_, secret) -> ResourceSeeder.open(secret));
     }
