@@ -136,6 +136,8 @@ final class AnswersTest {
         assertThat(CliRunner.run(directory, "route", "list").err()).doesNotContain("may be outdated");
         master.stale = true;
         assertThat(CliRunner.run(directory, "route", "list").err()).contains("may be outdated");
+        assertThat(CliRunner.run(directory, "route", "list", "-o", "json").err())
+                .contains("may be outdated");
     }
 
     @Test

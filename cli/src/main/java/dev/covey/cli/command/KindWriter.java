@@ -107,7 +107,12 @@ public record KindWriter(
                                     .collect(Collectors.joining(", ")),
                             selected.size() > NAMES_SHOWN ? ", …" : ""));
         }
-        report(sendAll(selected, query(plan, confirm.yes || !losses.isEmpty())));
+        List<Api.BulkResult.Item> results = sendAll(selected, query(plan, confirm.yes || !losses.isEmpty()));
+        report(results);
+        if (!plan) {
+            hook.finishBulk(
+                    options, results.stream().map(Api.BulkResult.Item::name).toList());
+        }
     }
 
     private List<Api.BulkResult.Item> sendAll(List<Api.BulkRequest.Item> items, String query) {

@@ -38,6 +38,9 @@ public interface WriteHook {
     /** Throws if the write cannot be made with {@code --filter}. */
     default void checkBulk(ObjectNode body) {}
 
+    /** Runs after a write with {@code --filter} has succeeded for the resources of these names. It may wait. */
+    default void finishBulk(GlobalOptions options, List<String> names) {}
+
     /** Reports a deletion that the API has accepted. */
     default void deleted(GlobalOptions options, String name, String sentence) {
         options.output().deleted(name, sentence);

@@ -81,13 +81,14 @@ public final class OutputPrinter {
     }
 
     private void warnIfStale() {
-        if (!isMachineReadable() && stale.getAsBoolean()) {
-            note("This list may be outdated, because no majority of the masters has confirmed it.");
+        if (stale.getAsBoolean()) {
+            note("This may be outdated, because no majority of the masters has confirmed it.");
         }
     }
 
     /** Prints one resource, field by field or as a document. */
     public void show(JsonSource answer) {
+        warnIfStale();
         if (isMachineReadable()) {
             document(answer);
         } else {

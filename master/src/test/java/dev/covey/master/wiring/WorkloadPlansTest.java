@@ -126,6 +126,7 @@ final class WorkloadPlansTest {
         Ended stuck = cluster.covey("node drain w1");
         assertThat(stuck.exit()).isOne();
         assertThat(stuck.err()).contains("until another worker is in service");
+        assertThat(cluster.covey("node drain --filter name=w1 --yes").exit()).isOne();
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.command.WriteHook;
 import dev.covey.cli.output.CellFormatter;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,17 +36,28 @@ public final class DrainWaiter implements WriteHook {
     @Override
     public void finish(GlobalOptions options, JsonNode written, String sentence) {
         Api.Node node = Api.Node.of(written);
-        String name = CellFormatter.text(node.name());
-        if (!waitOptions.wait) {
-            String left = leaving(options, node);
-            options.output().done(node, left.isEmpty() ? sentence : pending(name, left));
-            return;
+        if (waitOptions.wait) {
+            await(options, node);
         }
+        String left = waitOptions.wait ? "" : leaving(options, node);
+        options.output().done(node, left.isEmpty() ? sentence : pending(CellFormatter.text(node.name()), left));
+    }
+
+    @Override
+    public void finishBulk(GlobalOptions options, List<String> names) {
+        if (waitOptions.wait) {
+            names.forEach(name -> await(options, Api.Node.of(options.client().get(ApiRequests.of(NODES, name)))));
+        }
+    }
+
+    /** Returns once nothing has yet to leave, or throws. */
+    private void await(GlobalOptions options, Api.Node node) {
+        String name = CellFormatter.text(node.name());
         AtomicReference<String> shown = new AtomicReference<>("");
         Optional<String> drained = waitOptions.waiter(options, clock).poll(() -> {
             String left = leaving(options, node);
             if (left.isEmpty()) {
-                return Optional.of(sentence);
+                return Optional.of(name);
             }
             requireProgress(options, node, pending(name, left));
             if (!left.equals(shown.getAndSet(left))) {
@@ -53,12 +65,10 @@ public final class DrainWaiter implements WriteHook {
             }
             return Optional.empty();
         });
-        options.output()
-                .done(
-                        node,
-                        drained.orElseThrow(() -> new CliException(
-                                ExitCode.UNKNOWN,
-                                pending(name, shown.get()) + " The drain goes on. See 'covey operation list'.")));
+        if (drained.isEmpty()) {
+            throw new CliException(
+                    ExitCode.UNKNOWN, pending(name, shown.get()) + " The drain goes on. See 'covey operation list'.");
+        }
     }
 
     private static String pending(String node, String left) {
