@@ -8,14 +8,19 @@ import dev.covey.pki.Sha256Digests;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The API calls of an import. In a plan, every write is a dry run. For one thread. */
-record ImportClient(ApiClient api, boolean plan) {
+/**
+ * The API calls of an import. In a plan, every write is a dry run. For one thread.
+ *
+ * @param claim must still hold before each write
+ */
+record ImportClient(ApiClient api, boolean plan, Optional<ImportClaim> claim) {
     static final String SELF = ApiClient.CLUSTERS + "/self";
 
     /** The label that names the panel of a route or an inbound. */
@@ -38,6 +43,20 @@ record ImportClient(ApiClient api, boolean plan) {
         ObjectNode item() {
             return Json.object().put("name", name).set("body", body);
         }
+    }
+
+    ImportClient(ApiClient api, boolean plan) {
+        this(api, plan, Optional.empty());
+    }
+
+    /** Returns a client that writes only while the claim holds. A plan has none. */
+    ImportClient holding(ImportClaim held) {
+        return new ImportClient(api, plan, Optional.of(held).filter(_ -> !plan));
+    }
+
+    private ApiClient writer() {
+        claim.ifPresent(held -> held.require(api));
+        return api;
     }
 
     static String digest(Object value) {
@@ -79,11 +98,11 @@ record ImportClient(ApiClient api, boolean plan) {
     }
 
     void create(String path, ObjectNode body) {
-        api.post(path + "?plan=" + plan, body);
+        writer().post(path + "?plan=" + plan, body);
     }
 
     void update(String path, ObjectNode body) {
-        api.patch(path + "?plan=" + plan, body);
+        writer().patch(path + "?plan=" + plan, body);
     }
 
     /** Sends any number of writes, and hands each its result. */
@@ -119,7 +138,7 @@ record ImportClient(ApiClient api, boolean plan) {
     private List<Write> send(String path, String action, List<Write> writes) {
         ObjectNode request = Json.object().put("action", action);
         request.putArray("items").addAll(writes.stream().map(Write::item).toList());
-        JsonNode results = api.post(path, request).json().path("items");
+        JsonNode results = writer().post(path, request).json().path("items");
         List<Write> again = new ArrayList<>();
         for (int i = 0; i < writes.size(); i++) {
             JsonNode result = results.path(i);

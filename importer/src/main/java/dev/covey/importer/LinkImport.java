@@ -33,6 +33,7 @@ final class LinkImport {
     private final ImportOptions options;
     private final PanelData data;
     private final Optional<JsonNode> old;
+    private final ImportClaim claim;
 
     /** Refuses another installation's data under a name that is in use, because its users' ids mean other people. */
     LinkImport(ImportClient client, ImportOptions options, PanelData data) {
@@ -42,6 +43,7 @@ final class LinkImport {
         old = client.list("panels").stream()
                 .filter(panel -> ImportClient.name(panel).equals(options.name()))
                 .findFirst();
+        claim = ImportClaim.of(options.name(), old);
         if (old.isPresent() && !label(old.get(), ID_LABEL).equals(data.installation())) {
             throw new CliException(
                     ExitCode.CONFLICT,
@@ -50,8 +52,9 @@ final class LinkImport {
         }
     }
 
-    boolean isFirst() {
-        return old.isEmpty();
+    /** Returns the claim that {@link #run} writes. */
+    ImportClaim claim() {
+        return claim;
     }
 
     boolean wasEnabled() {
@@ -74,7 +77,10 @@ final class LinkImport {
                                 .toList())
                         .orElseGet(() -> ownUrls(InboundImport.address(inbounds.workers.getFirst())));
         ObjectNode body = Json.object().set("urls", array(urls));
-        body.putObject("labels").put(ID_LABEL, data.installation()).put(VERSION_LABEL, version);
+        body.putObject("labels")
+                .put(ID_LABEL, data.installation())
+                .put(VERSION_LABEL, version)
+                .put(ImportClaim.LABEL, claim.text());
         if (!links.secrets().isEmpty()) {
             body.set("signingSecrets", array(links.secrets()));
         }

@@ -47,16 +47,20 @@ public record PanelImport(SourcePanel software, PanelFiles files, ImportOptions 
     ImportReport run(ApiClient api, PanelData data, Function<String, List<String>> resolver) {
         List<String> names = data.inbounds().stream().map(PanelInbound::name).toList();
         options.inbounds().forEach(name -> FieldChecks.that(names.contains(name), "inbound", "one of " + names, name));
-        var client = new ImportClient(api, options.plan());
-        var links = new LinkImport(client, options, data);
+        var unclaimed = new ImportClient(api, options.plan());
+        var links = new LinkImport(unclaimed, options, data);
+        ImportClient client = unclaimed.holding(links.claim());
         var inbounds = new InboundImport(client, options, data.inbounds(), resolver);
         var routes = new RouteImport(client, options.name(), data.installation());
         var users = new UserTransfer(client, options.name());
         List<String> urls = links.run(software, files, inbounds);
         users.run(data.users(), inbounds.run(data.inbounds(), files, routes, links.wasEnabled()), routes);
-        Optional<Boolean> start = links.isFirst() ? Optional.of(options.start().orElse(true)) : options.start();
+        Optional<Boolean> start =
+                links.claim().first() ? Optional.of(options.start().orElse(true)) : options.start();
         if (!options.plan()) {
+            links.claim().require(api);
             start.ifPresent(new PanelSwitch(api, options.name())::set);
+            links.claim().release(api);
         }
         Map<ImportNote, Long> notes = new LinkedHashMap<>();
         Stream.of(links.notes, inbounds.notes, List.of(routes.note()), users.notes, files.notes(), data.notes())

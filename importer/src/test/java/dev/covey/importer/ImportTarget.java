@@ -9,6 +9,7 @@ import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.MasterApi;
+import dev.covey.model.Key;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePorts;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -18,6 +19,7 @@ import dev.covey.model.vpn.ImportReport;
 import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -98,6 +100,19 @@ final class ImportTarget implements AutoCloseable {
         return api.get(ImportClient.path("users", user) + "/link").json().findValuesAsString("link").stream()
                 .map(ServerLine::parameters)
                 .toList();
+    }
+
+    /** Returns each row's revision. Every import claims and releases its panel, so a panel has its content instead. */
+    Map<String, Object> state() {
+        Map<String, Object> state = new HashMap<>(fixture.rowRevisions());
+        Resources resources = new Resources(fixture.store.view());
+        resources
+                .list(VpnKinds.PANEL)
+                .forEach(panel -> state.put(
+                        panel.key().specRow(),
+                        List.of(panel.spec(), panel.meta().labels())));
+        state.keySet().removeIf(row -> row.startsWith(Key.specPrefix(CoreKinds.AUDIT)));
+        return state;
     }
 
     private long revision() {

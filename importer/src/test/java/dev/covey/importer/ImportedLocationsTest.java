@@ -66,9 +66,9 @@ final class ImportedLocationsTest {
         assertThat(cluster.lines("ben_50"))
                 .extracting(line -> line.get("ps") + " " + line.get("add") + " " + line.get("fp"))
                 .containsExactly("USA, east " + us + " chrome", "Germany 53.7 GB " + de + " firefox");
-        var rows = cluster.fixture.rowRevisions();
+        var rows = cluster.state();
         run();
-        assertThat(cluster.fixture.rowRevisions()).as("after another import").isEqualTo(rows);
+        assertThat(cluster.state()).as("after another import").isEqualTo(rows);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.json.Json;
 import dev.covey.model.vpn.ImportReport;
 import dev.covey.model.vpn.ImportReport.ImportItem;
 import dev.covey.model.vpn.ImportReport.ImportOutcome;
@@ -74,6 +75,28 @@ final class PanelImportTest {
         assertThat(cluster.get("users", "anna").path("enabled").asBoolean()).isFalse();
         cluster.apply(MARZBAN, MARZBAN.database());
         assertThat(cluster.get("users", "anna").path("enabled").asBoolean()).isTrue();
+    }
+
+    @Test
+    void aLaterImportTakesOverAndFinishesTheFirstOne() {
+        var options = new ImportOptions(
+                "old", List.of(), List.of(), List.of(cluster.linkOrigin + "/sub"), Optional.empty(), false);
+        ImportClaim earlier = ImportClaim.of("old", Optional.empty());
+        cluster.run(
+                MARZBAN,
+                MARZBAN.database(),
+                new ImportOptions("old", List.of(), List.of(), options.urls(), Optional.of(false), false));
+        cluster.api.patch(SELF + "/panels/old", Map.of("labels", Map.of(ImportClaim.LABEL, earlier.text())));
+        ImportClient interrupted = new ImportClient(cluster.api, false).holding(earlier);
+        interrupted.create(SELF + "/routes", Json.object().put("name", "before"));
+
+        assertThat(cluster.run(MARZBAN, MARZBAN.database(), options).started()).isTrue();
+
+        assertThat(cluster.get("panels", "old").path("labels").has(ImportClaim.LABEL))
+                .isFalse();
+        assertThatThrownBy(
+                        () -> interrupted.create(SELF + "/routes", Json.object().put("name", "after")))
+                .hasMessageContaining("takes over");
     }
 
     @Test
@@ -156,10 +179,10 @@ final class PanelImportTest {
     void aDeletedInboundStaysDeletedUntilItIsNamed() {
         cluster.apply(MARZBAN, MARZBAN.database());
         cluster.api.delete(ImportClient.path("inbounds", "VMess Websocket"));
-        var rows = cluster.fixture.rowRevisions();
+        var rows = cluster.state();
         assertThat(changes(cluster.apply(MARZBAN, MARZBAN.database()).inbounds()))
                 .containsExactly("SKIPPED VMess Websocket");
-        assertThat(cluster.fixture.rowRevisions()).isEqualTo(rows);
+        assertThat(cluster.state()).isEqualTo(rows);
         var named = new ImportOptions("old", List.of(), List.of("VMess Websocket"), List.of(), Optional.empty(), false);
         assertThat(changes(cluster.run(MARZBAN, MARZBAN.database(), named).inbounds()))
                 .containsExactly("NEW VMess Websocket");

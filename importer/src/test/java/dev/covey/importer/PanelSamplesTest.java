@@ -76,12 +76,10 @@ final class PanelSamplesTest {
             assertThat(report.hasRefusals()).as(report::toString).isFalse();
             assertThat(report.totals().created())
                     .isEqualTo(expected.path("users").size());
-            var rows = cluster.fixture.rowRevisions();
+            var rows = cluster.state();
             assertThat(cluster.apply(sample, sample.database()).totals().updated())
                     .isZero();
-            assertThat(cluster.fixture.rowRevisions())
-                    .as("a repeated import changes nothing")
-                    .isEqualTo(rows);
+            assertThat(cluster.state()).as("a repeated import changes nothing").isEqualTo(rows);
 
             TestApiClient app = new TestApiClient(cluster.linkOrigin).with("X-HWID", "invented-device-0000");
             Awaitility.await()
