@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -37,6 +38,9 @@ final class ComposeYaml {
 
     static final int MAX_BYTES = 1 << 20;
 
+    private static final Pattern COMMAND =
+            Pattern.compile("^services\\.[^.]+\\.(command|entrypoint|healthcheck\\.test)");
+    private static final Pattern SECRET_VARIABLE = Pattern.compile("(?i)\\$\\{?\\w{0,99}(PASS|SECRET|TOKEN|KEY)");
     private static final int MAX_DEPTH = 16;
     private static final int MAX_ALIASES = 1000;
 
@@ -152,6 +156,11 @@ final class ComposeYaml {
         String text = at.attempt(() -> at.scope().variables().expand(scalar.getValue()))
                 .orElse("");
         characters += text.length();
+        if (COMMAND.matcher(at.key()).find()
+                && SECRET_VARIABLE.matcher(scalar.getValue().replace("$$", "")).find()) {
+            at.warn(
+                    "has a variable that looks like a secret, and viewers can read commands. Pass it in 'environment', and write $$NAME in a shell command.");
+        }
         return text;
     }
 

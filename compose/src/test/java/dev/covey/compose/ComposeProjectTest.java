@@ -130,6 +130,7 @@ final class ComposeProjectTest {
             labels: [a=b]                 | services.web.labels' is ignored
             logging: {driver: none}       | services.web.logging' is ignored
             user: $UNSET                  | UNSET is not set
+            command: [a, "${PASS:-b}"]    | viewers can read commands
             ulimits: {rtprio: 99}         | is ignored
             ports: ["81:80"]              | is served by the load balancers
             """)
