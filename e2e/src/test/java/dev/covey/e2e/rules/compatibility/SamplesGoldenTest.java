@@ -55,7 +55,7 @@ final class SamplesGoldenTest {
                         && use.getName().matches(methods));
     }
 
-    private static void assertCurrent(String file, List<String> lines) throws IOException {
+    static void assertCurrent(String file, List<String> lines) throws IOException {
         if (Boolean.getBoolean("rewrite")) {
             Files.write(ReleaseSamples.DEVELOPMENT.folder().resolve(file), lines);
         }
