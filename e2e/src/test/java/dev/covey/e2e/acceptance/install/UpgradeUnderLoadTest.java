@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three masters and two workers with every kind of resource go from the previous release to this build and back, while
- * clients write, download through the VPN and send HTTP requests. This build adopts a Compose project on the way.
+ * clients write, download through the VPN and send HTTP requests. A volume is replicated at each step, and this build
+ * adopts a Compose project on the way.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -106,6 +107,7 @@ final class UpgradeUnderLoadTest {
             step(NEXT, writer, () -> lab.run(master, "covey upgrade && covey upgrade finalize --yes"));
             project.assertRunsOn();
             project.change("fourth");
+            lab.run(master, "covey volume verify pages");
             FeatureLevel level = FeatureLevel.latest();
             assertThat(TestMachines.asked(master, "upgrade")
                             .path("featureLevel")
@@ -134,6 +136,7 @@ final class UpgradeUnderLoadTest {
             assertThat(lab.run(master, "covey apply --plan -f /root/export.yaml"))
                     .contains("0 to create, 0 to update");
             EveryKind.awaitPage(cluster.client, cluster.workers.getFirst());
+            lab.run(master, "covey volume replicate pages");
         }
 
         private void nodeByNode(CountingWriter writer) {
@@ -156,7 +159,10 @@ final class UpgradeUnderLoadTest {
             // The site of the blog needs port 443.
             cluster.workers.forEach(worker -> cluster.covey("inbound update %s --port 444".formatted(worker.name())));
             // The writer counts in the profile's title.
-            lab.run(master, EveryKind.script() + "; covey export | grep -v ^profileTitle >export.yaml");
+            lab.run(
+                    master,
+                    EveryKind.script()
+                            + "; covey volume update pages --replicate-to two; covey export | grep -v ^profileTitle >export.yaml");
             cluster.startApps(cluster.workers);
             // Clients keep using every load balancer, also while its agent is away.
             until("both load balancers serve", () -> cluster.offeredBalancers().size() == 2);

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The previous release imports a panel, and is upgraded to this build while an imported user is connected. */
+/**
+ * The previous release imports a panel, and goes to this build, back and forward again while an imported user is
+ * connected.
+ */
 @Tag("acceptance")
 @Tag("long")
 final class ImportedUpgradeTest {
@@ -68,6 +71,11 @@ final class ImportedUpgradeTest {
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(fresh.get()).isEqualTo(before));
+            lab.run(server, "covey upgrade --back");
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(fresh.get()).isEqualTo(before));
+            lab.run(server, "covey upgrade --from /srv/covey-" + UpgradeLab.NEXT);
             lab.run(server, "covey upgrade finalize --yes && " + importPanel);
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
