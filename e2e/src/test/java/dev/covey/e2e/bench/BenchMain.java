@@ -25,7 +25,8 @@ public final class BenchMain {
             "files",
             "import",
             "migration",
-            "volumes");
+            "volumes",
+            "containers");
 
     /** Parts of benchmarks that can also run alone. */
     private static final List<String> PARTS =
@@ -68,6 +69,7 @@ public final class BenchMain {
             case "peers", "volumes" -> "peer";
             case "balancer" -> "HAProxy";
             case "vpn" -> "Xray";
+            case "containers" -> "Podman";
             default -> "etcd";
         };
     }
@@ -107,6 +109,7 @@ public final class BenchMain {
             case "import" -> ImportBench.run(report);
             case "migration" -> new MigrationBench(report).run();
             case "volumes" -> new VolumeBench(report).run();
+            case "containers" -> new ContainersBench(report).run();
             case "start" -> new StartBench(report).run();
             case "scale" -> {
                 WorkersBench.run(report);
