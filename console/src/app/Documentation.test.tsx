@@ -24,7 +24,7 @@ it.each([
 });
 
 it("links the documents that a message or a problem names, and no other site", () => {
-  expect(links("No QEMU (see docs/guests.md#limits).")).toEqual(["/docs/guests#limits"]);
+  expect(links("No QEMU (see docs/guests.md#copy-it).")).toEqual(["/docs/guests#copy-it"]);
   expect(links("It is full.", "/docs/store#capacity")).toEqual(["/docs/store#capacity"]);
   expect(links("A linked cluster says so.", "https://example.org/docs/")).toEqual([]);
 });
