@@ -174,14 +174,15 @@ public final class RepositoryJob implements OperationJob {
                 failures.add(failure);
             }
         }
-        if (!repository.error(job.resources(), Action.VERIFY).isEmpty()) {
-            // The older backups may be the only intact ones, so the retention must not delete them.
+        // After a failed check, the older backups may be the only intact ones, so the retention must not delete them.
+        boolean suspect = !repository.error(job.resources(), Action.VERIFY).isEmpty();
+        if (suspect && failures.isEmpty()) {
             throw new ProblemException(new Problem.Failed(
                     "repository_damaged",
                     "The backups were written, but may reuse damaged data, because repository '%s' failed its last check. Run 'covey backup instance verify' again, or back up to a new repository."
                             .formatted(repository.name())));
         }
-        if (!saved.isEmpty()) {
+        if (!saved.isEmpty() && !suspect) {
             job.stage(RETAIN);
             ask(job, repository, retention(repository.spec().schedule(), saved));
         }
