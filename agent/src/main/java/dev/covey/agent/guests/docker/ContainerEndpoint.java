@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.docker.DockerConnection.Listed;
 import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.model.net.CidrBlock;
 import java.io.IOException;
@@ -52,7 +53,7 @@ record ContainerEndpoint(
 
     /** Returns the endpoints of a node's containers on Covey's bridges. */
     static List<ContainerEndpoint> ofNode(DockerConnection docker, String node) throws IOException {
-        return of(docker.containersOf(node).json()).stream()
+        return of(docker.containersOf(node, Listed.RUNNING)).stream()
                 .filter(each -> each.bridge().startsWith(BridgeNames.PREFIX))
                 .toList();
     }

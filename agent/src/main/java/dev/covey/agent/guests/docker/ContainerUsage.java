@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.docker.DockerConnection.Listed;
 import dev.covey.agent.guests.instances.DiskPressureGuard;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.host.ControlGroups;
@@ -13,12 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -43,26 +42,24 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
 
     /** Returns the bytes that running containers have added to their images, unless the kernel limits them. */
     Map<String, Long> written() throws InstanceException {
-        return access.call("to measure the disk usage of containers", docker -> {
-            Map<String, Long> all = new HashMap<>();
-            for (JsonNode each : docker.containersOf(node).json()) {
-                String instance = DockerEngine.instanceOf(each);
-                if (!disks.confines(instance)) {
-                    // The engine adds up apparent sizes, which miss the blocks after the end of a file.
-                    Optional<String> upper = upperDirectory(docker.inspect(instance));
-                    all.put(
-                            instance,
-                            upper.isPresent()
-                                    ? du("-B1", List.of(upper.get()))
-                                    : docker.container("GET", instance, "/json")
-                                            .query("size", true)
-                                            .json()
-                                            .path("SizeRw")
-                                            .asLong(0));
-                }
-            }
-            return all;
-        });
+        return access.call(
+                "to measure the disk usage of containers",
+                docker -> docker.readEach(
+                        node,
+                        Listed.RUNNING,
+                        (instance, _) -> disks.confines(instance) ? Optional.empty() : Optional.of(written(instance))));
+    }
+
+    private long written(String instance) throws IOException {
+        // The engine adds up apparent sizes, which miss the blocks after the end of a file.
+        Optional<String> upper = upperDirectory(access.inspect(instance));
+        return upper.isPresent()
+                ? du("-B1", List.of(upper.get()))
+                : access.container("GET", instance, "/json")
+                        .query("size", true)
+                        .json()
+                        .path("SizeRw")
+                        .asLong(0);
     }
 
     private static Optional<String> upperDirectory(JsonNode container) {
@@ -83,16 +80,14 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
 
     /** Returns the size and the number of the files of the selected containers, by instance id. Slow. */
     public Map<String, DiskPressureGuard.Amount> measure(Predicate<String> selected) throws InstanceException {
-        return access.call("to measure the disk usage of containers", docker -> {
-            Map<String, DiskPressureGuard.Amount> all = new TreeMap<>();
-            for (JsonNode each : docker.containersOf(node).query("all", true).json()) {
-                String instance = DockerEngine.instanceOf(each);
-                if (selected.test(instance) && !disks.isUnavailable(instance)) {
-                    all.put(instance, measure(instance, docker.inspect(instance)));
-                }
-            }
-            return all;
-        });
+        return access.call(
+                "to measure the disk usage of containers",
+                docker -> docker.readEach(
+                        node,
+                        Listed.ALL,
+                        (instance, _) -> selected.test(instance) && !disks.isUnavailable(instance)
+                                ? Optional.of(measure(instance, docker.inspect(instance)))
+                                : Optional.empty()));
     }
 
     /** Returns the bytes that a copy of a container's files takes, its image's {@code VOLUME}s included. */
@@ -155,17 +150,13 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
 
     /** Kills the containers whose generated files take more bytes, empties those files, and returns the instances. */
     Set<String> emptyRuntimeFilesOver(long bytes) throws InstanceException {
-        Map<String, List<String>> oversized = access.call("to measure the files of containers", docker -> {
-            Map<String, List<String>> found = new TreeMap<>();
-            for (JsonNode each : docker.containersOf(node).query("all", true).json()) {
-                String instance = DockerEngine.instanceOf(each);
-                List<String> files = disks.isUnavailable(instance) ? List.of() : runtimeFiles(docker.inspect(instance));
-                if (!files.isEmpty() && du("-B1", files) > bytes) {
-                    found.put(instance, files);
-                }
-            }
-            return found;
-        });
+        Map<String, List<String>> oversized = access.call(
+                "to measure the files of containers",
+                docker -> docker.readEach(node, Listed.ALL, (instance, _) -> {
+                    List<String> files =
+                            disks.isUnavailable(instance) ? List.of() : runtimeFiles(docker.inspect(instance));
+                    return !files.isEmpty() && du("-B1", files) > bytes ? Optional.of(files) : Optional.empty();
+                }));
         for (Map.Entry<String, List<String>> each : oversized.entrySet()) {
             kill(each.getKey());
             programs.tryRun(Stream.concat(Stream.of("truncate", "-cs0"), each.getValue().stream())

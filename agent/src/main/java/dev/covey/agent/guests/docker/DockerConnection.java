@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 final class DockerConnection {
 
     private static final int ALL_LINES = 100_000;
+    private static final int LIST_ATTEMPTS = 5;
 
     private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *(\\S+)");
 
@@ -78,10 +79,67 @@ final class DockerConnection {
         return request(method, "/containers/" + name(instance) + action);
     }
 
-    /** Starts a request for the running containers of a node. */
-    EngineRequest containersOf(String node) {
-        return request("GET", "/containers/json")
-                .query("filters", Json.text(Map.of("label", List.of(DockerEngine.NODE + "=" + node))));
+    /** Which containers a list has. */
+    enum Listed {
+        RUNNING,
+        ALL
+    }
+
+    /** Lists the containers of a node. */
+    JsonNode containersOf(String node, Listed listed) throws IOException {
+        return containers(Map.of("label", List.of(DockerEngine.NODE + "=" + node)), listed);
+    }
+
+    /** Lists the containers of the machine, including those that are not Covey's. */
+    JsonNode containers(Listed listed) throws IOException {
+        return containers(Map.of(), listed);
+    }
+
+    private JsonNode containers(Map<String, List<String>> filters, Listed listed) throws IOException {
+        // Podman refuses if a container is deleted while it writes the list.
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return request("GET", "/containers/json")
+                        .query("filters", Json.text(filters))
+                        .query("all", listed == Listed.ALL)
+                        .json();
+            } catch (EngineRequest.Refused e) {
+                if (attempt == LIST_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Reads more about a container than a list has. */
+    @FunctionalInterface
+    interface ContainerReader<T> {
+        /** Returns empty to leave the container out. */
+        Optional<T> read(String instance, JsonNode listEntry) throws IOException;
+    }
+
+    /**
+     * Reads each container of a node, and returns the results by instance id. One that is deleted meanwhile has none.
+     */
+    <T> Map<String, T> readEach(String node, Listed listed, ContainerReader<T> reader) throws IOException {
+        Map<String, T> all = new TreeMap<>();
+        for (JsonNode entry : containersOf(node, listed)) {
+            String instance = DockerEngine.instanceOf(entry);
+            try {
+                reader.read(instance, entry).ifPresent(result -> all.put(instance, result));
+            } catch (EngineRequest.Refused e) {
+                // The status is 404 or 500, depending on how far the deletion was.
+                if (isListed(entry)) {
+                    throw e;
+                }
+            }
+        }
+        return all;
+    }
+
+    private boolean isListed(JsonNode container) throws IOException {
+        return !containers(Map.of("id", List.of(container.required("Id").asString())), Listed.ALL)
+                .isEmpty();
     }
 
     /**

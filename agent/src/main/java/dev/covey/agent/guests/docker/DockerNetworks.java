@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.docker.DockerConnection.Listed;
 import dev.covey.agent.guests.network.BridgeGateway;
 import dev.covey.agent.guests.network.DnsmasqProcess;
 import dev.covey.agent.guests.network.HostsFiles;
@@ -161,7 +162,7 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
             String name = network.required("Name").asString();
             if (network.path("Labels").has(DockerEngine.NODE)
                     && network.at("/IPAM/Config/0/Subnet").asString("").equals(range.toString())
-                    && !used(docker.request("GET", "/containers/json")).contains(name)) {
+                    && !used(docker.containers(Listed.ALL)).contains(name)) {
                 docker.request("DELETE", "/networks/" + name).send();
             }
         }
@@ -188,7 +189,7 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
 
     /** Deletes the networks that no container uses. */
     synchronized void prune(DockerConnection docker) throws IOException {
-        Set<String> used = used(docker.containersOf(node));
+        Set<String> used = used(docker.containersOf(node, Listed.ALL));
         for (JsonNode network : docker.request("GET", "/networks").json()) {
             String name = network.required("Name").asString();
             if (node.equals(network.path("Labels").path(DockerEngine.NODE).asString("")) && !used.contains(name)) {
@@ -202,11 +203,9 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
         }
     }
 
-    /** Includes stopped containers: Docker would delete their network and then fail to start them. */
-    private static Set<String> used(EngineRequest containers) throws IOException {
+    /** Stopped containers must be in the list: Docker would delete their network and then fail to start them. */
+    private static Set<String> used(JsonNode containers) {
         return containers
-                .query("all", true)
-                .json()
                 .valueStream()
                 .flatMap(container -> container.at("/NetworkSettings/Networks").propertyNames().stream())
                 .collect(Collectors.toSet());

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.docker.DockerConnection.Listed;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
@@ -160,9 +161,7 @@ public final class EngineChoice implements DockerConnection.Connector {
     private Optional<Engine> holder() throws IOException {
         for (Engine engine : installed()) {
             if (!new DockerConnection(() -> connect(engine))
-                    .containersOf(node)
-                    .query("all", true)
-                    .json()
+                    .containersOf(node, Listed.ALL)
                     .isEmpty()) {
                 return Optional.of(engine);
             }

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.docker.DockerConnection.Listed;
 import dev.covey.agent.guests.docker.PortForwardRules.Forward;
 import dev.covey.agent.guests.docker.PortForwardRules.Rule;
 import dev.covey.agent.platform.host.HostPrograms;
@@ -74,8 +75,7 @@ final class StaleForwards implements HostResource {
                 || own.stream().anyMatch(each -> each.published().contains(forward(rule))));
         if (!found.isEmpty()) {
             // One that is shutting down is not listed as running, but still has its address.
-            JsonNode all =
-                    docker.request("GET", "/containers/json").query("all", true).json();
+            JsonNode all = docker.containers(Listed.ALL);
             for (ContainerEndpoint each : ContainerEndpoint.of(all)) {
                 if (found.stream().anyMatch(rule -> forward(rule).address().equals(each.address()))) {
                     List<Forward> published = each.allPublished(docker);

@@ -206,6 +206,21 @@ abstract class ContainerEngineConformance {
     }
 
     @Test
+    void aContainerThatIsDeletedWhileAllAreMeasuredIsLeftOut() throws Exception {
+        engine().create(instance("kept", IDLE).build());
+        engine().create(instance("deleted", IDLE).build());
+
+        var measured = engine().usage().measure(instance -> {
+            if (instance.equals("deleted")) {
+                assertThatCode(() -> engine().remove(instance)).doesNotThrowAnyException();
+            }
+            return true;
+        });
+
+        assertThat(measured).containsOnlyKeys("kept");
+    }
+
+    @Test
     void aLogIsBoundedAndItsReaderFollowsPastTheRotation() throws Exception {
         start(instance("loud", "echo first; " + IDLE).build());
         LastOutput out = new LastOutput();
