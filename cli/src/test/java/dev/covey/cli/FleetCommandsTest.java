@@ -3,6 +3,7 @@ package dev.covey.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.cli.FakeMaster.Answer;
+import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Linked clusters, and how they are asked through the one that shows them. */
 final class FleetCommandsTest {
@@ -48,6 +51,27 @@ final class FleetCommandsTest {
         assertThat(last()).isEqualTo("/v1/clusters/self/users/ann");
         assertThat(CliRunner.run(directory, "nodes", "--cluster", "nobody").exit())
                 .isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ,"deletion":{"restoreCommand":"covey backup restore /final"} | 0 | covey backup restore /final
+            ,"description":"only unlinked"                               | 4 | That failed.
+            """)
+    void aDeletionSucceedsIfTheClusterIsArchivedBeforeItsEndIsRead(String fields, int exit, String text) {
+        master.answer(asked -> {
+            if (asked.target().equals("/v1/clusters")) {
+                return Answer.json("{\"items\":[{\"id\":\"b\",\"name\":\"b\"%s}]}".formatted(fields));
+            }
+            return asked.method().equals("GET")
+                    ? Answer.problem(409, "cluster_archived")
+                    : Answer.json("{\"id\":\"x\",\"type\":\"%s\"}".formatted(OperationSpec.CLUSTER_DELETE));
+        });
+
+        CliRunner.Ended ended = CliRunner.run(directory, "operation", "confirm", "x", "12345678", "--cluster", "b");
+
+        assertThat(ended.exit()).as(ended.err()).isEqualTo(exit);
+        assertThat(ended.err()).contains(text);
     }
 
     @Test

@@ -82,6 +82,18 @@ public final class ApiClient {
         return !cluster.equals(SELF);
     }
 
+    /** Returns what the master has recorded about the linked cluster's deletion; empty if it was not deleted. */
+    public Optional<Api.Deletion> linkedClusterDeletion() {
+        return Api.ClusterList.of(list(CLUSTERS)).items().stream()
+                .filter(each -> each.hasDeletion() && cluster.equals(linkedPath(each.id())))
+                .map(Api.Cluster::deletion)
+                .findFirst();
+    }
+
+    private static String linkedPath(String id) {
+        return CLUSTERS + "/linked/" + encodeSegment(id);
+    }
+
     /** Returns the OpenAPI document of the master that this client connects to. */
     public JsonNode openApi() {
         return (isForLinkedCluster() ? withPath(SELF) : this)
@@ -110,7 +122,7 @@ public final class ApiClient {
             if (id.equals(nameOrId) || each.name().equals(DisplayNames.normalized(nameOrId))) {
                 // With --cluster, the alias would lead to that cluster instead of the named one.
                 // Only the id decides; the name stays out of the path because it may be "self".
-                return each.self() && cluster.equals(SELF) ? SELF : CLUSTERS + "/linked/" + encodeSegment(id);
+                return each.self() && cluster.equals(SELF) ? SELF : linkedPath(id);
             }
         }
         throw new CliException(

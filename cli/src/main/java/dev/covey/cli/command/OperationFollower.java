@@ -79,8 +79,12 @@ public final class OperationFollower {
                             if (replacesLocalMaster && options.isLocalWorker()) {
                                 return Optional.of(demoted(options.output(), seen.get()));
                             }
-                            seen.set(
-                                    Api.Operation.of(options.client().get(ApiRequests.of("operations", started.id()))));
+                            try {
+                                seen.set(Api.Operation.of(
+                                        options.client().get(ApiRequests.of("operations", started.id()))));
+                            } catch (CliException e) {
+                                return Optional.of(deleted(options, seen.get(), e));
+                            }
                             return Optional.of(seen.get()).filter(operation -> ended(options.output(), log, operation));
                         },
                         stillRunning(started.id()));
@@ -89,6 +93,27 @@ public final class OperationFollower {
     /** The demotion is a swap's last step, and it ends root's access to the API on this machine. */
     private static Api.Operation demoted(OutputPrinter output, Api.Operation last) {
         output.note("The swap is complete, and this node is a worker. Run further commands on the new" + " master.");
+        return succeeded(last);
+    }
+
+    /**
+     * A master stops forwarding requests to a linked cluster once that reports its deletion, which can be before the
+     * operation's end was read.
+     *
+     * @throws CliException the refusal, if it has another reason
+     */
+    private static Api.Operation deleted(GlobalOptions options, Api.Operation last, CliException refusal) {
+        if (!last.type().equals(OperationSpec.CLUSTER_DELETE) || !refusal.code().equals("cluster_archived")) {
+            throw refusal;
+        }
+        Api.Deletion deletion = options.client().linkedClusterDeletion().orElseThrow(() -> refusal);
+        options.output().note("To restore the cluster, run: " + deletion.restoreCommand());
+        Api.Operation done = succeeded(last);
+        done.editStatus().result("The cluster was deleted. Its final backup is %s.".formatted(deletion.backup()));
+        return done;
+    }
+
+    private static Api.Operation succeeded(Api.Operation last) {
         Api.Operation done = Api.Operation.of(last.json().deepCopy());
         done.editStatus().state("Succeeded").stages().forEach(stage -> stage.state("Succeeded"));
         return done;
