@@ -40,22 +40,38 @@ func (a *accounts) has(inboundID string, login *protocol.MemoryUser) bool {
 	return false
 }
 
+// maxLookups is the number of logins for which a review asks one by one. Reading all users takes
+// about a millisecond for each thousand, and Shadowsocks needs a part of that time for each lookup.
+const maxLookups = 16
+
 // review forgets the earlier answers, and returns a function like has for checking many logins on
-// one goroutine. That function reads the users of each inbound once.
+// one goroutine. Beyond maxLookups, that function reads the users of each inbound once.
 func (a *accounts) review() func(inboundID string, login *protocol.MemoryUser) bool {
 	a.confirmed.Store(new(sync.Map))
+	lookups := map[*protocol.MemoryUser]bool{}
 	inbounds := map[string]map[string]*protocol.MemoryUser{}
 	return func(inboundID string, login *protocol.MemoryUser) bool {
+		if _, asked := lookups[login]; !asked && len(lookups) < maxLookups {
+			lookups[login] = a.has(inboundID, login)
+		}
+		if found, asked := lookups[login]; asked {
+			return found
+		}
 		if inbounds[inboundID] == nil {
-			inbounds[inboundID] = map[string]*protocol.MemoryUser{}
-			for _, users := range a.usersOf(inboundID) {
-				for _, user := range users.GetUsers(context.Background()) {
-					inbounds[inboundID][user.Email] = user
-				}
-			}
+			inbounds[inboundID] = a.byEmail(inboundID)
 		}
 		return matches(inbounds[inboundID][login.Email], login)
 	}
+}
+
+func (a *accounts) byEmail(inboundID string) map[string]*protocol.MemoryUser {
+	all := map[string]*protocol.MemoryUser{}
+	for _, users := range a.usersOf(inboundID) {
+		for _, user := range users.GetUsers(context.Background()) {
+			all[user.Email] = user
+		}
+	}
+	return all
 }
 
 func matches(user, login *protocol.MemoryUser) bool {

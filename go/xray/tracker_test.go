@@ -162,6 +162,21 @@ func TestRemovingAUserResetsOnlyThatUsersConnections(t *testing.T) {
 	expectOpen(t, neighbour)
 }
 
+func TestAReviewOfManyLoginsFindsEachRemoval(t *testing.T) {
+	c := startCore(t)
+	users := c.accounts.usersOf("in")[0]
+	kept, removed := users.GetUser(t.Context(), ben), users.GetUser(t.Context(), anna)
+	c.removeUser(anna)
+
+	isAuthorized := c.accounts.review()
+	for i := range maxLookups {
+		keptAgain, removedAgain := *kept, *removed
+		if !isAuthorized("in", &keptAgain) || isAuthorized("in", &removedAgain) {
+			t.Errorf("the answers for pair %d are wrong", i)
+		}
+	}
+}
+
 func TestClosingAClientSparesTheUsersOtherAddresses(t *testing.T) {
 	c := startCore(t)
 	home, phone := c.connect(anna, "127.0.0.2"), c.connect(anna, "127.0.0.3")
