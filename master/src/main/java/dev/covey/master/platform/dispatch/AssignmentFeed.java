@@ -112,6 +112,9 @@ public final class AssignmentFeed {
 
     /** Sends until the stream applies back-pressure. */
     void pump() {
+        if (bringsMostItems()) {
+            startOver();
+        }
         while (phase != Phase.SILENT
                 && hasMore()
                 && stream.ready()
@@ -122,6 +125,17 @@ public final class AssignmentFeed {
                 stream.send(FromMaster.newBuilder().setAssignments(next).build());
             }
         }
+    }
+
+    /**
+     * An agent applies each delta by itself, and a full set at once. So a worker's first inbound opens with all its
+     * users, instead of being reported as active while they are added one by one.
+     */
+    private boolean bringsMostItems() {
+        return phase == Phase.LIVE
+                && !changedItems.isEmpty()
+                && changedShared.size()
+                        > Math.max(CHUNK, catalog.shared().byNumber().size() / 2);
     }
 
     private Assignments walk() {

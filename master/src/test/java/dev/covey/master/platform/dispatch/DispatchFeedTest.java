@@ -190,6 +190,21 @@ class DispatchFeedTest {
     }
 
     @Test
+    void aFirstInboundArrivesInOneSetWithItsManyUsers() {
+        for (int n = 1; n <= 600; n++) {
+            bench.activeUser("u" + n, n);
+        }
+        FakeAgent agent = registered("w1");
+
+        bench.seed.inbound("i1", "w1", "");
+        bench.settle();
+
+        assertThat(agent.assignments()).allMatch(message -> message.getFull());
+        assertThat(agent.items).hasSize(1 + 600);
+        assertThat(agent.gaps).isZero();
+    }
+
+    @Test
     void theAgentConvergesAfterRandomChanges() {
         Random random = new Random(42);
         bench.seed.route("a").route("b").route("c");
