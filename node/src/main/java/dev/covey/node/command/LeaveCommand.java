@@ -19,6 +19,7 @@ import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,13 +55,14 @@ final class LeaveCommand implements Runnable {
                             .formatted(node.name(), node.clusterName()));
         }
         needNoOthers(directory);
-        needNoCopy(directory);
+        Optional<NodeHealth> health = NodeHealth.ask(directory.healthSocket(), Duration.ofSeconds(10));
+        health.ifPresent(LeaveCommand::needNoCopy);
         Clock clock = Clock.system();
         // A master that a recovery excluded is already removed, and its requests are rejected.
         boolean outside = node.master()
                 && new ExclusionCheck(directory, clock).check(node.nodeId()).isPresent();
         if (!outside) {
-            ask(directory, clock);
+            ask(directory, clock, health.isEmpty());
         }
         connection.output().deleted(node.name(), "Node '%s' has left '%s'.".formatted(node.name(), node.clusterName()));
         SystemService.of(InstallDirectory.find(), directory.root()).remove();
@@ -76,12 +78,12 @@ final class LeaveCommand implements Runnable {
     }
 
     /** A running node hears of its removal at once, and erases its data unless it finds the marker. */
-    private void ask(DataDirectory directory, Clock clock) {
+    private void ask(DataDirectory directory, Clock clock, boolean stopped) {
         if (keepData) {
             SecretFile.write(directory.keepData(), "");
         }
         try {
-            new LeaveClient(new KnownMasters(directory, clock)).ask(force);
+            new LeaveClient(new KnownMasters(directory, clock)).ask(force, stopped);
         } catch (RuntimeException e) {
             SecretFile.delete(directory.keepData());
             throw e;
@@ -89,10 +91,8 @@ final class LeaveCommand implements Runnable {
     }
 
     /** A copy has the key of the original, so its request would remove the original. */
-    private static void needNoCopy(DataDirectory directory) {
-        String why = NodeHealth.ask(directory.healthSocket(), Duration.ofSeconds(10))
-                .map(NodeHealth::duplicate)
-                .orElse("");
+    private static void needNoCopy(NodeHealth health) {
+        String why = health.duplicate();
         if (!why.isEmpty()) {
             throw new CliException(
                     ExitCode.CONFLICT, why + " Leaving would remove the original. Run 'covey uninstall' here.");

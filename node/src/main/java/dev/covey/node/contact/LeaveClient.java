@@ -28,16 +28,15 @@ public final class LeaveClient {
      * Blocks until the cluster has removed this node.
      *
      * @param forced leave even if this reduces fault tolerance, or ends an address that users depend on
+     * @param stopped whether the node does not run on this machine, so that a session in its name is another machine's
      */
-    public void ask(boolean forced) {
+    public void ask(boolean forced, boolean stopped) {
+        String target = "/v1/leave?stopped=" + stopped
+                + (forced ? "&force=true&%s=true".formatted(Problem.DestroysData.CONFIRMATION) : "");
         List<String> faults = new ArrayList<>();
         for (KnownMasters.Known master : masters.all()) {
             try {
-                HttpResponse<byte[]> answer = masters.send(
-                        master,
-                        "POST",
-                        "/v1/leave"
-                                + (forced ? "?force=true&%s=true".formatted(Problem.DestroysData.CONFIRMATION) : ""));
+                HttpResponse<byte[]> answer = masters.send(master, "POST", target);
                 if (answer.statusCode() < 300) {
                     return;
                 }

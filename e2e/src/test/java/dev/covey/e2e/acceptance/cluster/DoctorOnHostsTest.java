@@ -57,6 +57,9 @@ final class DoctorOnHostsTest {
                     "-a",
                     worker.written("/var/lib/covey").toString(),
                     copy.path("/var/lib").toString());
+            assertThat(machines.tried(copy, "leave --yes"))
+                    .as("before its start")
+                    .contains("would remove the original");
             RunningProcess process = machines.start(copy, "node", "server");
             until("the copy is told", () -> process.output().contains("--leave-current"));
             assertThat(awaitOutput(copy, "doctor --quick", "'work' already runs on another machine"))

@@ -11,6 +11,7 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
@@ -33,6 +34,9 @@ public final class LeaveEndpoint {
     private static final QueryParameter FORCE =
             QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
 
+    private static final QueryParameter STOPPED =
+            QueryParameter.flag("stopped", "Says that the node does not run on the calling machine.");
+
     private final CommandExecutor executor;
     private final LeadershipTransferHandler transfer;
     private final NodeWorkloads workloads;
@@ -52,6 +56,7 @@ public final class LeaveEndpoint {
                 AccessLevel.PUBLIC,
                 EndpointDoc.noContent("join", "Removes the calling node, identified by its client certificate.")
                         .with(FORCE)
+                        .with(STOPPED)
                         .forNodes(),
                 this::leave));
     }
@@ -64,6 +69,12 @@ public final class LeaveEndpoint {
         }
         Resource<NodeSpec, NodeStatus> node =
                 ForwardedHeaders.node(call.request(), executor.reader().local()).orElseThrow(LeaveEndpoint::stranger);
+        if (STOPPED.isSet(call) && executor.live().metrics().latest(node.id()).isPresent()) {
+            throw CommandPreconditions.conflict(
+                    "runs_elsewhere",
+                    "Node '%s' is connected, but does not run on this machine. If this is a copy of its disk, leaving would remove the original: run 'covey uninstall' here. If it has just stopped here, try again."
+                            .formatted(node.name()));
+        }
         transfer.checkRemovable(node.id(), FORCE.isSet(call));
         CommandActor actor = new CommandActor("node:" + node.name(), AccessRole.ADMIN);
         CommandResult result =
