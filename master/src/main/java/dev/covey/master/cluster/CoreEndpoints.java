@@ -177,7 +177,7 @@ final class CoreEndpoints {
         var backups = new BackupLister(new BackupTargetResolver(machine.clock()), seals);
         api.add(new BackupEndpoints(executor, backups, seals, ids).endpoints());
         api.add(new CertificateEndpoints(executor, seals, trust.authorities(), machine.time(), ids).endpoints());
-        api.add(new RepairEndpoints(executor).endpoints());
+        api.add(new RepairEndpoints(executor, seals).endpoints());
         api.add(new UpgradeEndpoints(
                         executor,
                         new NodeUpgradeClient(api.broker()),

@@ -20,6 +20,7 @@ import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.vpn.inbounds.SiteProbe;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.access.AccessRole;
@@ -244,6 +245,8 @@ public final class ApiFixture implements AutoCloseable {
 
             @Override
             public String open(String row, SealedSecret sealed) {
+                FieldChecks.require(
+                        sealed.box().startsWith(ResourceSeeder.sealed("").box()), "box", "cannot be opened.");
                 return ResourceSeeder.open(sealed);
             }
         };

@@ -53,9 +53,10 @@ public final class RepairCommands {
     @Command(name = "replace", description = "Replaces an unreadable row with corrected JSON.")
     void replace(
             @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(index = "0", paramLabel = "ROW", description = KEY) String row,
             @Parameters(index = "1", paramLabel = "FILE", description = "The JSON; - for standard input.") Path file) {
-        options.client().put(ApiRequests.of(ROWS, row), new Api.ReplaceRowRequest().content(read(file)));
+        confirm.client(options).put(ApiRequests.of(ROWS, row), new Api.ReplaceRowRequest().content(read(file)));
         options.output().done(Json.object(), "The row is readable again.");
     }
 

@@ -8,6 +8,7 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** REST endpoints for unreadable rows. The active master answers, because it reads the most rows. Thread-safe. */
-public record RepairEndpoints(CommandExecutor executor) {
+public record RepairEndpoints(CommandExecutor executor, StoreSealer seals) {
 
     private static final String TAG = "unreadable-rows";
     private static final String ROWS = ApiEndpoint.SELF + "/" + TAG;
@@ -47,13 +48,15 @@ public record RepairEndpoints(CommandExecutor executor) {
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Replaces the content of an unreadable row.")
                                 .withRequest(EndpointDoc.Payload.of(ReplaceRowRequest.class))
-                                .withoutPlan(),
+                                .withoutPlan()
+                                .with(QueryParameter.DESTROY_DATA),
                         call -> executor.finish(
                                 call,
                                 new RepairRow(
                                         row(call),
                                         Optional.of(call.body(ReplaceRowRequest.class)
-                                                .content())))),
+                                                .content()),
+                                        seals))),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ROW,
@@ -61,7 +64,7 @@ public record RepairEndpoints(CommandExecutor executor) {
                         EndpointDoc.noContent(TAG, "Deletes an unreadable row, whatever depends on it.")
                                 .withoutPlan()
                                 .with(QueryParameter.DESTROY_DATA),
-                        call -> executor.finish(call, new RepairRow(row(call), Optional.empty()))));
+                        call -> executor.finish(call, new RepairRow(row(call), Optional.empty(), seals))));
     }
 
     /** The row may be an account's, so a token needs the scope that covers accounts. */

@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
@@ -11,6 +12,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
@@ -21,6 +23,7 @@ import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.UnreadableRowException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +33,10 @@ import tools.jackson.databind.JsonNode;
  *
  * @param content the new JSON; empty to delete the row
  */
-record RepairRow(String row, Optional<String> content) implements Command {
+record RepairRow(String row, Optional<String> content, StoreSealer seals) implements Command {
+
+    /** The only field of a {@link SealedSecret}. */
+    private static final String BOX = "box";
 
     /**
      * Returns the rows that are unreadable now. It decodes all resources; other rows are known once they were needed.
@@ -77,6 +83,9 @@ record RepairRow(String row, Optional<String> content) implements Command {
             KindCatalog.keyOfSpecRow(row)
                     .ifPresent(key -> checkSpecification(
                             context.resources(), key, json, fault.row().value()));
+            if (!context.dataLoss().confirmed()) {
+                requireOwnSecrets(json);
+            }
             builder.put(row, json);
         } else {
             requireConfirmation(context);
@@ -106,6 +115,36 @@ record RepairRow(String row, Optional<String> content) implements Command {
                     .get(key.specRow())
                     .ifPresent(spec ->
                             builder.expect(spec.key(), spec.modRevision()).put(spec.key(), spec.value()));
+        }
+    }
+
+    /** A secret is encrypted for its row, so one that was copied from another row or was damaged is useless. */
+    private void requireOwnSecrets(byte[] json) {
+        List<String> losses = secrets(Json.readTree(json))
+                .filter(field ->
+                        !opens(new SealedSecret(field.getValue().path(BOX).asString())))
+                .map(field ->
+                        "The secret in the field '%s' cannot be decrypted. What uses it fails until you set it again."
+                                .formatted(field.getKey()))
+                .toList();
+        if (!losses.isEmpty()) {
+            throw new ProblemException(new Problem.DestroysData(losses));
+        }
+    }
+
+    private static Stream<Map.Entry<String, JsonNode>> secrets(JsonNode value) {
+        return Stream.concat(
+                value.propertyStream()
+                        .filter(field -> field.getValue().path(BOX).isString()),
+                value.valueStream().flatMap(RepairRow::secrets));
+    }
+
+    private boolean opens(SealedSecret secret) {
+        try {
+            var _ = seals.open(row, secret);
+            return true;
+        } catch (ProblemException _) {
+            return false;
         }
     }
 

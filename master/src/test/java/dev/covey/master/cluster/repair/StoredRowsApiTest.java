@@ -157,6 +157,8 @@ final class StoredRowsApiTest {
                 .contains("spec.number is already used by 'boris'");
         assertThat(replace(original.replace("hash 101", "hash 102")).text())
                 .contains("subscriptionHash is already used");
+        assertThat(replace(original.replace("\"box\":\"", "\"box\":\"damaged")).text())
+                .contains("destroys_data", "'credential' cannot be decrypted");
         assertThat(replace(original).status()).isEqualTo(204);
         assertThat(root.get(USERS + "/anna").status()).isEqualTo(200);
         assertThat(root.get(ROWS).json().path("items")).isEmpty();
