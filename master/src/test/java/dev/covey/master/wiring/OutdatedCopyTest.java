@@ -54,7 +54,7 @@ final class OutdatedCopyTest {
             assertThat(joining.root().get(path).status()).as(path).isEqualTo(503);
         }
         assertThat(joining.get("/healthz").status()).isEqualTo(200);
-        assertThat(joining.get(USERS).status()).as("no credentials").isEqualTo(401);
+        assertThat(joining.get("/").text()).as("the console may be restricted").isEmpty();
 
         cluster.heal("m2");
         awaitReady(joining);

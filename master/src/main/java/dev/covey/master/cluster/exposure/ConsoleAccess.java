@@ -62,12 +62,17 @@ public final class ConsoleAccess {
     /** Returns whether a client must not recognise this master, given the source of its connection as text. */
     public boolean hidesFrom(String source) {
         Snapshot now = snapshot();
-        return !now.networks.isEmpty()
+        return (now.awaitsDatabase || !now.networks.isEmpty())
                 && Optional.of(source)
                         .filter(HostLiterals::isAddress)
                         .flatMap(HostLiterals::parse)
                         .filter(now::admits)
                         .isEmpty();
+    }
+
+    /** Returns whether this master admits nobody, because it does not know yet whether the console is restricted. */
+    boolean awaitsDatabase() {
+        return snapshot().awaitsDatabase;
     }
 
     /** Returns the networks of the trusted proxies. */
@@ -111,6 +116,7 @@ public final class ConsoleAccess {
     /** The settings at one revision. It reads the nodes and the firewall only when a request needs them. */
     private final class Snapshot {
         private final Resources resources;
+        private final boolean awaitsDatabase;
         private final List<CidrBlock> networks;
         private final List<CidrBlock> proxies;
         private final List<String> paths;
@@ -120,12 +126,16 @@ public final class ConsoleAccess {
         Snapshot(Resources resources) {
             ExposureSettings settings = resources.exposure();
             this.resources = resources;
+            this.awaitsDatabase = resources.ownCluster().isEmpty();
             this.networks = ExposureSettings.blocks(settings.consoleNetworks());
             this.proxies = ExposureSettings.blocks(settings.trustedProxies());
             this.paths = settings.paths();
         }
 
         boolean admits(InetAddress address) {
+            if (awaitsDatabase) {
+                return false;
+            }
             if (!networks.isEmpty()) {
                 return isListed(networks, address, () -> firewall().inventory());
             }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Filters every request on a master's HTTPS port. It serves the products' public pages, such as subscriptions. It
- * forwards other requests to the API if the client may reach the console, and otherwise returns a bare 404.
- * Thread-safe.
+ * forwards other requests to the API if the client may reach the console, and otherwise returns a bare 404, or a bare
+ * 503 until this master has the database. Thread-safe.
  *
  * @param local supplies this master's latest view
  * @param root recognizes root on this machine, who is always admitted
@@ -40,7 +40,10 @@ public record ConsoleGate(
 
     @Override
     public ApiResponse apply(ApiRequest request) {
-        return publicPages.apply(request).orElseGet(() -> admits(request) ? api.apply(request) : ApiResponse.bare(404));
+        return publicPages
+                .apply(request)
+                .orElseGet(() ->
+                        admits(request) ? api.apply(request) : ApiResponse.bare(access.awaitsDatabase() ? 503 : 404));
     }
 
     /** The handshake accepts no certificate but that of a node of this cluster. */

@@ -21,9 +21,11 @@ import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.AccessTicket;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.wire.v1.SubscriptionsItem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -218,6 +220,20 @@ final class ExposureTest {
                 fixture.time,
                 AllProducts.DEFAULT.firewallSources());
         assertThat(access.admits(viaCdn)).isFalse();
+    }
+
+    @Test
+    void aMasterWithoutTheDatabaseServesNoStranger() {
+        var access = new ConsoleAccess(
+                () -> new Resources(new KeySpaceView(KeySpace.EMPTY)),
+                ApiFixture.NODE,
+                fixture.time,
+                AllProducts.DEFAULT.firewallSources());
+        InetAddress stranger = InetAddress.ofLiteral(STRANGER);
+
+        assertThat(access.admits(new RequestPeer(stranger, stranger, List.of(), () -> Duration.ZERO)))
+                .isFalse();
+        assertThat(access.hidesFrom(STRANGER)).isTrue();
     }
 
     @Test
