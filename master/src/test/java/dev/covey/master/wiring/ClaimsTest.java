@@ -180,6 +180,22 @@ final class ClaimsTest {
     }
 
     @Test
+    void onlyAnAdministratorChoosesWhatListensOnTheLocalPortOfAMasqueradeSite() {
+        cluster.write(INBOUND + "'port': 7000, 'localPort': 7001}");
+
+        assertRefused(operator, publish(7001), "the masquerade site of inbound 'in'");
+        assertRefused(
+                operator,
+                "POST /v1/clusters {'name': 'api', 'image': 'web', 'flavor': 'small', 'port': 7001}",
+                "masquerade");
+        assertThat(admin.send(publish(7001)).status()).isEqualTo(200);
+        assertThat(operator.send("PATCH instances/vm {'running': false}").status())
+                .isEqualTo(200);
+        assertThat(operator.send("PATCH instances/vm {'running': true}").status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void aNodeShowsItsClaims() {
         cluster.write(publish(7000));
         cluster.write("POST networks {'name': 'back'}");

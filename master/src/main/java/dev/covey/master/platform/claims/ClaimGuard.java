@@ -89,6 +89,9 @@ public final class ClaimGuard {
             if (!held.contains(
                     identity(new Claim(claim.item(), claim.node(), ClaimUse.INSTANCE, claim.owner(), false)))) {
                 requirePermitted(claim, role);
+                if (role != AccessRole.ADMIN && !held.contains(identity(claim.withUse(ClaimUse.STOPPED_INSTANCE)))) {
+                    requireNoMasquerade(claim, registry);
+                }
                 registry.obstacle(role == AccessRole.ADMIN ? claim : strict(claim))
                         .ifPresent(other -> {
                             throw refusal(claim, other);
@@ -120,6 +123,20 @@ public final class ClaimGuard {
         return claim.use() == ClaimUse.WILDCARD_DOMAIN
                 ? new Claim(claim.item(), claim.node(), ClaimUse.DOMAIN, claim.owner(), false)
                 : claim;
+    }
+
+    /** Whatever listens on the port of a masquerade site is what strangers see of its inbound. */
+    private void requireNoMasquerade(Claim wanted, ClaimRegistry registry) {
+        if (wanted.use().isInstance() || wanted.use() == ClaimUse.BALANCER) {
+            registry.all()
+                    .filter(other -> other.use() == ClaimUse.MASQUERADE
+                            && other.item().equals(wanted.item())
+                            && (wanted.isUnplaced() || other.node().equals(wanted.node())))
+                    .findFirst()
+                    .ifPresent(other -> {
+                        throw refusal(wanted, other);
+                    });
+        }
     }
 
     /** Covey cannot know every address that other machines use, so an administrator says which are free. */
