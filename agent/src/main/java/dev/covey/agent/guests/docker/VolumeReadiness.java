@@ -2,9 +2,11 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.VolumeItem;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides whether a container may mount its volumes now. */
-record VolumeReadiness(VolumeStore store, AppliedSettings applied, DeclaredVolumes declared) {
+record VolumeReadiness(VolumeStore store, VolumeMounts mounts, AppliedSettings applied, DeclaredVolumes declared) {
 
     /** A deleted container that is still shutting down shares nothing, or its successor would run beside it. */
     Optional<String> whyNotReady(
@@ -35,7 +37,53 @@ record VolumeReadiness(VolumeStore store, AppliedSettings applied, DeclaredVolum
             }
         }
         shared.removeAll(closing);
-        return store.whyNotReady(instance.getVolumesList(), shared);
+        Optional<String> unready = store.whyNotReady(instance.getVolumesList(), shared);
+        return unready.isPresent() ? unready : awaitedFiller(instance, neighbours, containers);
+    }
+
+    /** A volume is filled only once. So the container that has data for it goes first, or the data would be hidden. */
+    private Optional<String> awaitedFiller(
+            InstanceItem instance, List<InstanceItem> neighbours, Map<String, InstanceEngine.Container> containers)
+            throws InstanceException {
+        for (VolumeItem volume : instance.getVolumesList()) {
+            for (InstanceItem other : neighbours) {
+                if (hasDataFor(other, volume.getId(), containers)
+                        && !hasDataFor(instance, volume.getId(), containers)
+                        && isNew(volume)) {
+                    return Optional.of("Waiting for instance '%s' to copy its data into volume '%s' when it starts."
+                            .formatted(other.getName(), volume.getName()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether an instance has run with a {@code VOLUME} of its image where it now gets a volume. */
+    private boolean hasDataFor(InstanceItem instance, String volume, Map<String, InstanceEngine.Container> containers)
+            throws InstanceException {
+        Optional<String> path = instance.getVolumesList().stream()
+                .filter(each -> each.getId().equals(volume))
+                .map(VolumeItem::getPath)
+                .findFirst();
+        if (path.isEmpty()) {
+            return false;
+        }
+        boolean isAdded = applied.find(instance.getId()).stream()
+                .flatMap(VolumeReadiness::volumeIds)
+                .noneMatch(volume::equals);
+        return declared.covering(instance.getId(), path.get()).isPresent()
+                || (isAdded
+                        && Optional.ofNullable(containers.get(instance.getId())).stream()
+                                .flatMap(container -> container.declaredPaths().stream())
+                                .anyMatch(each -> (path.get() + "/").startsWith(each + "/")));
+    }
+
+    private boolean isNew(VolumeItem volume) throws InstanceException {
+        try {
+            return mounts.isNew(volume);
+        } catch (IOException e) {
+            throw new InstanceException("Cannot read volume '%s': %s".formatted(volume.getName(), e.getMessage()), e);
+        }
     }
 
     /** A container without a volume at the path has written to the original. */

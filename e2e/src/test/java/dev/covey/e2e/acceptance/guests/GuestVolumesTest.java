@@ -232,6 +232,22 @@ final class GuestVolumesTest {
         lab.covey("instance delete safe --yes");
         lab.covey("volume delete notes --yes");
         lab.covey("volume delete safe-www --yes");
+        aSharerWaitsForTheContainerThatHasTheData(lab);
+    }
+
+    private static void aSharerWaitsForTheContainerThatHasTheData(GuestLab lab) {
+        lab.covey("instance create old --image seeded --memory 64M --node master" + SERVICE);
+        lab.exec("old", "echo row >/www/file");
+        lab.covey("volume create both --size 300M");
+        lab.covey("volume attach both old --path /www --no-wait");
+        lab.covey("instance create new --image web --memory 64M --volume both:/www --no-wait" + SERVICE);
+        VpnTestCluster.until("it waits", () -> lab.covey("instance show new").contains("for instance 'old' to copy"));
+
+        lab.covey("instance restart old");
+
+        assertThat(lab.awaitExec("new", "cat /www/file")).isEqualTo("row");
+        Stream.of("instance delete new", "instance delete old", "volume delete both")
+                .forEach(command -> lab.covey(command + " --yes"));
     }
 
     @Test
