@@ -63,6 +63,8 @@ public final class KeyRotation implements OperationJob {
                         .filter(n -> ids.contains(n.id()))
                         .toList(),
                 node -> KeyChange.of(context.resources().view(), node.id()).isEmpty());
+        context.log(
+                "Connections that were opened with an old key stay open. If an attacker may have one, run 'covey node remove NAME --compromised'.");
         return asked.size() == 1
                 ? "'%s' has a new key".formatted(asked.getFirst().name())
                 : "%d nodes have new keys".formatted(asked.size());
