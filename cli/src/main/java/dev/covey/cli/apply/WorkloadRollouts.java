@@ -21,8 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
  * because a workload may need a later one or its domain. For one thread.
  */
 final class WorkloadRollouts {
-    /** How long load balancers take to get new settings and to report on them. */
-    private static final Duration REPORT_DELAY = Duration.ofSeconds(5);
 
     private final ClusterInventory inventory;
     private final boolean deletes;
@@ -116,14 +114,7 @@ final class WorkloadRollouts {
         // No roll-out has tested a change such as a new health path, so the next checks must.
         boolean untested = change.action() instanceof PlannedChange.Update
                 && cluster.elastic().version() == compared;
-        awaitHealth(
-                change.kind(),
-                cluster,
-                untested
-                        ? REPORT_DELAY
-                                .plusSeconds(cluster.elastic().healthIntervalSeconds())
-                                .plusSeconds(cluster.elastic().healthTimeoutSeconds())
-                        : Duration.ZERO);
+        awaitHealth(change.kind(), cluster, untested ? HealthReports.delay(cluster.elastic()) : Duration.ZERO);
     }
 
     /**

@@ -402,6 +402,6 @@ public final class ClusterCommands {
         ElasticClient target = cluster == null
                 ? new ElasticClient(options, "cluster", "", ApiRequests.cluster())
                 : ElasticClient.ofCluster(options, cluster);
-        target.update(body, confirm, plan);
+        target.update(body, confirm, plan, clock);
     }
 }

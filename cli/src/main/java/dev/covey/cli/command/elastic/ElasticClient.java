@@ -58,16 +58,22 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
     }
 
     /** Sends an update, and reports which instances have it. */
-    void update(Api.UpdateClusterRequest body, ConfirmOption confirm, boolean plan) {
+    void update(Api.UpdateClusterRequest body, ConfirmOption confirm, boolean plan, InstantSource clock) {
         ApiClient client = confirm.client(options);
         if (plan) {
             options.output().plan(client.patch(path + "?plan=true", body));
             return;
         }
         // A path with the name would not outlive a change of the name.
-        String stable = noun.equals("cluster") ? path : ApiRequests.of(noun + "s", get().id());
+        Api.Cluster before = get();
+        String stable = noun.equals("cluster") ? path : ApiRequests.of(noun + "s", before.id());
         ApiReply answer = client.patch(stable, body);
         boolean started = Api.Operation.of(answer).hasAttempt();
+        var trial = new HealthCheckTrial(client, stable, before.elastic());
+        // A new check may be meant for the instances of a new version.
+        if (!started && trial.isNeededFor(body)) {
+            trial.run(clock, options.output()::note);
+        }
         options.output()
                 .done(
                         answer,

@@ -93,7 +93,7 @@ public final class ServiceCommands extends ApplicationCommands {
             @Parameters(paramLabel = "NAME", description = NAME) String name,
             @Option(names = "--name", paramLabel = "NEW", description = "New name.") @Nullable String newName,
             @Option(names = "--plan", description = "Show what would change, and change nothing.") boolean plan) {
-        client(options, name).update(settings.body(options).name(newName), confirm, plan);
+        client(options, name).update(settings.body(options).name(newName), confirm, plan, clock);
     }
 
     @Command(

@@ -141,6 +141,10 @@ final class DeployTest {
     @Test
     @Order(6)
     void aChangeWithoutANewVersionIsCheckedToo() {
+        assertThat(covey("service update shop --health-path /missing"))
+                .contains("the previous one is back", "GET /missing")
+                .endsWith("exit 1\n");
+        VpnTestCluster.until("it serves again", () -> covey("service show shop").contains("Active"));
         write("{kind: cluster, name: shop, healthPath: /missing, startupTimeoutSeconds: 5}");
         assertThat(covey("apply -f /root/shop.yaml")).contains("GET /missing").endsWith("exit 1\n");
         machines.covey(master, "cluster delete shop --yes");
