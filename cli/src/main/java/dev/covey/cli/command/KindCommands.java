@@ -194,6 +194,10 @@ public final class KindCommands {
                 .description("Show what would change, and change nothing.")
                 .build());
         addTarget(spec, verb, confirm);
+        if (verb.name().equals("create")
+                && hook.filter(WriteHook::confirmsCreation).isPresent()) {
+            mixin(spec, confirm);
+        }
         hook.ifPresent(each -> addHook(spec, each));
         return spec;
     }

@@ -35,6 +35,11 @@ public interface WriteHook {
         return false;
     }
 
+    /** Returns whether the API may ask to confirm a creation, so that the command needs {@code --yes}. */
+    default boolean confirmsCreation() {
+        return false;
+    }
+
     /** Throws if the write cannot be made with {@code --filter}. */
     default void checkBulk(ObjectNode body) {}
 

@@ -177,6 +177,6 @@ public record ElasticProduct() implements Product {
 
     @Override
     public List<DataLossRule> dataLossRules() {
-        return List.of(StatefulClusters.DATA_LOSS);
+        return List.of(StatefulClusters.DATA_LOSS, StatefulClusters.UNTRUSTED_VOLUMES);
     }
 }

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -157,6 +158,29 @@ final class DataLossTest {
         }
 
         aChangeThatDestroysDataIsMarkedAndNeedsAConfirmation(request, command, loss);
+    }
+
+    static Stream<Arguments> attachmentsToContainers() {
+        String fields =
+                "{'name': 'wiki', 'image': 'web', 'memoryBytes': 268435456, 'volumes': [{'volume': 'disk', 'path': '/data'}]}";
+        String create = " create wiki --image web --memory 256MiB --volume disk:/data --no-wait";
+        return Stream.of(
+                Arguments.of(
+                        "POST volumes/disk:attach {'instance': 'blog', 'path': '/data'}",
+                        "volume attach disk blog --path /data"),
+                Arguments.of("POST instances " + fields, "instance" + create),
+                Arguments.of("POST services " + fields, "service" + create));
+    }
+
+    @ParameterizedTest
+    @MethodSource("attachmentsToContainers")
+    void soDoesGivingTheVolumeOfAVirtualMachineToAContainer(String request, String command) {
+        cluster.write("POST volumes {'name': 'disk', 'bytes': 536870912}");
+        cluster.write("POST volumes/disk:attach {'instance': 'vm'}");
+        cluster.write("POST volumes/disk:detach");
+        assertThat(plannedLosses("POST volumes/disk:attach {'instance': 'vm'}")).isEqualTo("[]");
+
+        aChangeThatDestroysDataIsMarkedAndNeedsAConfirmation(request, command, "can take over the worker");
     }
 
     @Test

@@ -34,8 +34,9 @@ public abstract sealed class ApplicationCommands permits ServiceCommands, JobCom
         return ElasticClient.ofApplication(options, noun, name);
     }
 
-    void create(GlobalOptions options, OperationFollower follow, Api.CreateClusterRequest body) {
-        ElasticClient.awaitRollout(options, follow, options.client().post(ApiRequests.of(noun + "s"), body), clock);
+    void create(GlobalOptions options, ConfirmOption confirm, OperationFollower follow, Api.CreateClusterRequest body) {
+        ElasticClient.awaitRollout(
+                options, follow, confirm.client(options).post(ApiRequests.of(noun + "s"), body), clock);
     }
 
     @Command(name = "show", description = "Shows one " + NOUN + ".")

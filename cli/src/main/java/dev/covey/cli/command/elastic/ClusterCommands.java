@@ -130,6 +130,7 @@ public final class ClusterCommands {
                     + " workers or in a cloud, and scale with load. See also 'covey service' and 'covey job'.")
     void create(
             @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Mixin OperationFollower follow,
             @Mixin ElasticOptions.OfCluster elastic,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.") String name,
@@ -153,7 +154,7 @@ public final class ClusterCommands {
                 .image(image)
                 .cloud(cloud)
                 .command(command);
-        ElasticClient.awaitRollout(options, follow, options.client().post(ApiClient.CLUSTERS, body), clock);
+        ElasticClient.awaitRollout(options, follow, confirm.client(options).post(ApiClient.CLUSTERS, body), clock);
     }
 
     @Command(

@@ -46,6 +46,7 @@ public final class JobCommands extends ApplicationCommands {
             description = "Creates a job. It runs on its schedule, and with 'covey job run'.")
     void create(
             @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Mixin OperationFollower follow,
             @Mixin ElasticOptions.OfJob settings,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new job.") String name,
@@ -63,6 +64,7 @@ public final class JobCommands extends ApplicationCommands {
                     List<String> command) {
         create(
                 options,
+                confirm,
                 follow,
                 Api.CreateClusterRequest.of(settings.body(options))
                         .name(name)

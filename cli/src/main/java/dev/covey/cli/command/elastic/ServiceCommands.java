@@ -57,6 +57,7 @@ public final class ServiceCommands extends ApplicationCommands {
                     "Creates a service. With a port, its instances run behind load balancers. With volumes, it has one instance that is updated in place.")
     void create(
             @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Mixin OperationFollower follow,
             @Mixin ElasticOptions.OfService settings,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new service.") String name,
@@ -74,6 +75,7 @@ public final class ServiceCommands extends ApplicationCommands {
                     List<String> command) {
         create(
                 options,
+                confirm,
                 follow,
                 Api.CreateClusterRequest.of(settings.body(options))
                         .name(name)

@@ -238,4 +238,9 @@ public abstract class InstanceWrites implements WriteHook {
         }
         return key;
     }
+
+    @Override
+    public boolean confirmsCreation() {
+        return true;
+    }
 }

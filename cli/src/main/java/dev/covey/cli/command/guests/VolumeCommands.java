@@ -121,6 +121,7 @@ public final class VolumeCommands {
             })
     void attach(
             @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(index = "0", paramLabel = "VOLUME", description = VOLUME) String name,
             @Parameters(index = "1", paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String instance,
@@ -133,7 +134,7 @@ public final class VolumeCommands {
                             description = "How a virtual machine sees it. Defaults to the bus of its other disks.")
                     @Nullable
                     String bus) {
-        ApiReply changed = options.client()
+        ApiReply changed = confirm.client(options)
                 .post(
                         ApiRequests.of(ALL, name) + ":attach",
                         new Api.AttachVolumeRequest()
@@ -202,7 +203,8 @@ public final class VolumeCommands {
             name = "verify",
             description = {
                 "Compares all of a volume with its replica now.",
-                "If they differ, it repairs the replica and fails. Workers also do this slowly in the background."
+                "It repairs the replica, and fails if it was damaged. After a crash, differences count as missed writes.",
+                "Workers also do this slowly in the background."
             })
     void verify(
             @Mixin GlobalOptions options,

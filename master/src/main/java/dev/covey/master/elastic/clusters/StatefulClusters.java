@@ -24,7 +24,20 @@ public final class StatefulClusters {
     /** A cluster that is deleted, or is no longer stateful, deletes its instance. */
     public static final DataLossRule DATA_LOSS = new DataLossRule(CoreKinds.CLUSTER, StatefulClusters::losses);
 
+    /** A service needs the same confirmation for the volume of a virtual machine as a single container. */
+    public static final DataLossRule UNTRUSTED_VOLUMES = new DataLossRule(
+            CoreKinds.CLUSTER,
+            (id, before, after) ->
+                    VolumeAttachments.untrustedVolumes(before, template(before, id), template(after, id)));
+
     private StatefulClusters() {}
+
+    private static Optional<WorkerInstanceSpec> template(Resources resources, String cluster) {
+        return resources
+                .get(CoreKinds.CLUSTER, cluster)
+                .flatMap(found -> ElasticSpec.of(found.spec()))
+                .flatMap(spec -> spec.member().onWorker());
+    }
 
     private static Stream<String> losses(String cluster, Resources before, Resources after) {
         return members(before, cluster)
@@ -74,10 +87,7 @@ public final class StatefulClusters {
 
     /** Such an instance is usually the same database, restored from a backup or about to become this cluster. */
     private static void requireNoOtherWriter(Resources resources, String cluster, WorkerInstanceSpec template) {
-        Optional<WorkerInstanceSpec> before = resources
-                .get(CoreKinds.CLUSTER, cluster)
-                .flatMap(found -> ElasticSpec.of(found.spec()))
-                .flatMap(old -> old.member().onWorker());
+        Optional<WorkerInstanceSpec> before = template(resources, cluster);
         template.options().volumes().stream()
                 .filter(mount -> !mount.readOnly()
                         && before.filter(old -> old.mounts(mount.volume())).isEmpty())

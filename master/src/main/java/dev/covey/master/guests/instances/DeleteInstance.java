@@ -60,7 +60,7 @@ public record DeleteInstance(String instance) implements Command {
                         .map(Resource::id)
                         .findFirst()
                         .orElse("");
-                builder.update(volume.resource(), volume.spec().attachedTo(other));
+                builder.update(volume.resource(), VolumeAttachments.detached(context.resources(), volume, other));
             }
         }
         return CommandPlan.of(builder, old.key(), "name " + old.name());

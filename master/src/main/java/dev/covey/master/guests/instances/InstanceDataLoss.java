@@ -32,6 +32,7 @@ public final class InstanceDataLoss {
     public static final List<DataLossRule> RULES = List.of(
             new DataLossRule(GuestKinds.INSTANCE, InstanceDataLoss::ofInstance),
             new DataLossRule(GuestKinds.INSTANCE, InstanceDataLoss::ofProtection),
+            new DataLossRule(GuestKinds.INSTANCE, InstanceDataLoss::ofVolumes),
             new DataLossRule(OwnDiskSearch.CHOICE_PREFIX, InstanceDataLoss::ofDiskChoice),
             new DataLossRule(RebootProgress.ROW, InstanceDataLoss::ofReboot),
             new DataLossRule(CoreKinds.NODE, InstanceDataLoss::ofNode),
@@ -48,6 +49,13 @@ public final class InstanceDataLoss {
 
     private static Stream<String> ofInstance(String id, Resources before, Resources after) {
         return before.get(GuestKinds.WORKER_INSTANCE, id).stream().flatMap(old -> loss(old, before, after).stream());
+    }
+
+    private static Stream<String> ofVolumes(String id, Resources before, Resources after) {
+        return VolumeAttachments.untrustedVolumes(
+                before,
+                before.get(GuestKinds.WORKER_INSTANCE, id).map(Resource::spec),
+                after.get(GuestKinds.WORKER_INSTANCE, id).map(Resource::spec));
     }
 
     private static Stream<String> ofNode(String id, Resources before, Resources after) {

@@ -9,6 +9,7 @@ import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -47,8 +48,41 @@ public final class VolumeAttachments {
         requireClassAllowsSharing(resources, volume, "", instance);
         WorkerInstanceSpec next = mounting(resources, instance, request);
         volume.users(resources).forEach(user -> InstanceMigration.requireNone(resources, user, builder));
-        builder.update(volume.resource(), volume.spec().attachedTo(id));
+        builder.update(
+                volume.resource(),
+                volume.spec()
+                        .attachedTo(id)
+                        .withWrittenByMachine(volume.spec()
+                                .writtenByMachine()
+                                .filter(_ -> instance.options().machine().isPresent())));
         return next;
+    }
+
+    /**
+     * Returns a volume's specification after an instance has given it up.
+     *
+     * @param sharer id of a container that keeps it; empty for none
+     */
+    public static VolumeSpec detached(Resources resources, PlacedVolume volume, String sharer) {
+        boolean ofMachine = volume.users(resources).stream()
+                .anyMatch(user -> user.spec().options().machine().isPresent());
+        VolumeSpec next = volume.spec().attachedTo(sharer);
+        return ofMachine && FeatureLevel.isKnownToReach(resources.view(), 2)
+                ? next.withWrittenByMachine(Optional.of(true))
+                : next;
+    }
+
+    /** Returns a warning for each volume of a virtual machine that a container gets in a change. */
+    public static Stream<String> untrustedVolumes(
+            Resources before, Optional<WorkerInstanceSpec> old, Optional<WorkerInstanceSpec> next) {
+        return next.filter(spec -> spec.options().machine().isEmpty()).stream()
+                .flatMap(spec -> spec.options().volumes().stream())
+                .filter(mount -> old.filter(spec -> spec.mounts(mount.volume())).isEmpty())
+                .flatMap(mount -> before.get(GuestKinds.VOLUME, mount.volume()).stream())
+                .filter(volume -> volume.spec().writtenByMachine().isPresent())
+                .map(volume ->
+                        "A virtual machine has written volume '%s', which the worker's kernel will mount. A file system that was made to attack the kernel can take over the worker."
+                                .formatted(volume.name()));
     }
 
     /**

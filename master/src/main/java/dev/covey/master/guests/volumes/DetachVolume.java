@@ -1,6 +1,7 @@
 package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.instances.MemberRequests;
+import dev.covey.master.guests.instances.VolumeAttachments;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
@@ -58,7 +59,7 @@ public record DetachVolume(String volume) implements Command {
             builder.update(instance, instance.spec().with(options.withVolumes(others)));
         });
         if (!users.isEmpty()) {
-            builder.update(found.resource(), found.spec().attachedTo(""));
+            builder.update(found.resource(), VolumeAttachments.detached(context.resources(), found, ""));
         }
         return CommandPlan.of(builder, found.resource().key(), "name " + found.name());
     }

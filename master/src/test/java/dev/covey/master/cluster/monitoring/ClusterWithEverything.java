@@ -113,7 +113,16 @@ final class ClusterWithEverything {
                         GuestKinds.VOLUME,
                         volume,
                         old -> new VolumeSpec(
-                                old.bytes(), old.pool(), old.origin(), "", true, replication, List.of(), "", false))
+                                old.bytes(),
+                                old.pool(),
+                                old.origin(),
+                                "",
+                                true,
+                                replication,
+                                List.of(),
+                                "",
+                                false,
+                                Optional.empty()))
                 .status(
                         GuestKinds.VOLUME,
                         volume,

@@ -20,8 +20,10 @@ import java.util.Optional;
  * @param holdsData whether anything can have been written to it
  * @param filling id of the operation that is writing its content, or {@link #UPLOAD}; it cannot be attached meanwhile
  * @param deleting whether a worker is deleting it from its shared pool
+ * @param writtenByMachine present if a virtual machine has had it, until it is attached to a container
  */
 @Copyable
+@OmitsAbsentFields
 public record VolumeSpec(
         long bytes,
         String pool,
@@ -31,7 +33,8 @@ public record VolumeSpec(
         Optional<Replication> replication,
         List<VolumeSnapshot> snapshots,
         String filling,
-        boolean deleting)
+        boolean deleting,
+        @SinceLevel(2) Optional<Boolean> writtenByMachine)
         implements ResourceSpec, VolumeSpecBuilder.With {
 
     /** The unit of volume sizes: 4 MiB, the default extent of LVM. */
@@ -134,7 +137,8 @@ public record VolumeSpec(
     /** Returns a new, detached volume. */
     public static VolumeSpec of(long bytes, String pool, Origin origin) {
         boolean filled = !origin.image().isEmpty() || !origin.copy().isEmpty();
-        return new VolumeSpec(bytes, pool, origin, "", filled, Optional.empty(), List.of(), "", false);
+        return new VolumeSpec(
+                bytes, pool, origin, "", filled, Optional.empty(), List.of(), "", false, Optional.empty());
     }
 
     /** Returns a copy that is attached to an instance, or detached if the id is empty. */
