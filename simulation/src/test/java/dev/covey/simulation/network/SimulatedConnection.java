@@ -171,6 +171,11 @@ public final class SimulatedConnection {
         }
 
         @Override
+        public boolean isConnected() {
+            return agentOpen && master != null;
+        }
+
+        @Override
         public void close() {
             agentHears("closed here");
         }

@@ -12,6 +12,7 @@ import dev.covey.wire.v1.LinksGrpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFactory;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -24,10 +25,12 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.stub.StreamObserver;
+import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens agent sessions and the streams of network links to other nodes over gRPC with mutual TLS. One thread serves all
@@ -63,24 +66,25 @@ public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, A
 
     @Override
     public MasterStream dial(String master, HostPort address, MasterStreamListener listener) {
-        ManagedChannel channel = channel(master, address);
+        Sockets sockets = new Sockets();
+        ManagedChannel channel = channel(master, address, sockets);
         Incoming incoming = new Incoming(channel, listener);
-        return new GrpcMasterStream(channel, AgentsGrpc.newStub(channel).session(incoming));
+        return new GrpcMasterStream(channel, AgentsGrpc.newStub(channel).session(incoming), sockets::isConnected);
     }
 
     @Override
     public LinkStream dial(String node, HostPort address, LinkStream.FrameListener frameListener) {
-        ManagedChannel channel = channel(node, address);
+        ManagedChannel channel = channel(node, address, new Sockets());
         FrameObserver frames = new FrameObserver(frameListener, channel::shutdownNow);
         return new GrpcLinkStream(LinksGrpc.newStub(channel).path(frames), channel::shutdownNow);
     }
 
-    private ManagedChannel channel(String master, HostPort address) {
+    private ManagedChannel channel(String master, HostPort address, Sockets sockets) {
         return NettyChannelBuilder.forAddress(address.host(), address.port())
                 .overrideAuthority(ServerNames.ofNode(master))
                 .sslContext(sslContext())
                 .eventLoopGroup(group)
-                .channelType(NioSocketChannel.class)
+                .channelFactory(sockets, InetSocketAddress.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .maxInboundMessageSize(MAX_BYTES)
                 .flowControlWindow(WINDOW_BYTES)
@@ -112,6 +116,23 @@ public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, A
     @Override
     public void close() {
         var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+
+    /** Creates the sockets of one gRPC channel, whose own state does not tell connecting from the TLS handshake. */
+    private static final class Sockets implements ChannelFactory<NioSocketChannel> {
+        private volatile @Nullable NioSocketChannel latest;
+
+        @Override
+        public NioSocketChannel newChannel() {
+            NioSocketChannel socket = new NioSocketChannel();
+            latest = socket;
+            return socket;
+        }
+
+        boolean isConnected() {
+            NioSocketChannel socket = latest;
+            return socket != null && socket.isActive();
+        }
     }
 
     private record Incoming(ManagedChannel channel, MasterStreamListener listener)

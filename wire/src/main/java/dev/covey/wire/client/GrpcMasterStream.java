@@ -6,15 +6,18 @@ import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequestInput;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
+import java.util.function.BooleanSupplier;
 
 /** An agent's session stream to a master, on its own gRPC channel. */
 final class GrpcMasterStream implements MasterStream {
 
     private final ManagedChannel channel;
     private final StreamObserver<FromAgent> out;
+    private final BooleanSupplier connected;
     private boolean closed;
 
-    GrpcMasterStream(ManagedChannel channel, StreamObserver<FromAgent> out) {
+    GrpcMasterStream(ManagedChannel channel, StreamObserver<FromAgent> out, BooleanSupplier connected) {
+        this.connected = connected;
         this.channel = channel;
         this.out = out;
     }
@@ -35,6 +38,11 @@ final class GrpcMasterStream implements MasterStream {
     @Override
     public BlockingBidiStream<NodeRequestInput, NodeReply> openReply() {
         return NodeRequestCall.on(channel);
+    }
+
+    @Override
+    public boolean isConnected() {
+        return connected.getAsBoolean();
     }
 
     @Override

@@ -14,6 +14,11 @@ public interface MasterStream {
     /** Opens a stream for replying to a node request from this master. The caller closes it. */
     BlockingBidiStream<NodeRequestInput, NodeReply> openReply();
 
+    /**
+     * Returns whether the TCP connection is open. The master's machine is up then, even if the handshake is not done.
+     */
+    boolean isConnected();
+
     /** Closes the connection immediately. Idempotent. */
     void close();
 }

@@ -312,8 +312,10 @@ class GrpcAgentServerTest {
 
     @Test
     void aRemovedNodeIsNotifiedBeforeItIsDisconnected() {
-        dial("m1").send(beat(1));
+        MasterStream stream = dial("m1");
+        stream.send(beat(1));
         await().atMost(LONG).until(() -> recorder.heard.size() == 1);
+        assertThat(stream.isConnected()).isTrue();
 
         server.disconnectRemoved("w2"::equals);
         server.disconnectRemoved("w2"::equals);
@@ -324,5 +326,6 @@ class GrpcAgentServerTest {
         server.disconnectRemoved("w1"::equals);
 
         await().atMost(LONG).until(() -> ends.size() == 1 && recorder.closed.get() == 1);
+        await().atMost(LONG).until(() -> !stream.isConnected());
     }
 }

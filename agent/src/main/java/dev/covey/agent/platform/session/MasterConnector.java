@@ -179,7 +179,8 @@ public final class MasterConnector implements StepLoop.Step {
         if (status.live()) {
             return FOR_EVER;
         }
-        if (connection.background()) {
+        if (connection.background()
+                && !(connection.stream().isConnected() && timeouts.isNamedActive(connection.master()))) {
             return Duration.ZERO;
         }
         return isAwaitedAlone(connection.master()) ? FOR_EVER : timeouts.min().minusNanos(now - connection.dialledAt());
@@ -217,7 +218,7 @@ public final class MasterConnector implements StepLoop.Step {
                 yield Duration.ZERO;
             }
             case SessionOutcome.Redirect(String why) -> {
-                disconnect(connection.master(), why);
+                redirect(connection, why);
                 startRound(now);
                 avoided = "";
                 yield Duration.ZERO;
@@ -277,7 +278,10 @@ public final class MasterConnector implements StepLoop.Step {
         boolean background = unresponsive.contains(target) && !isAwaitedAlone(target.master());
         Optional<Connection> earlier = connectionTo(target.master());
         // A master keeps only a node's latest session, so two attempts could end each other.
-        if (earlier.isEmpty() || (earlier.get().background() && !background)) {
+        if (earlier.isEmpty()
+                || (earlier.get().background()
+                        && !background
+                        && !earlier.get().stream().isConnected())) {
             earlier.ifPresent(this::close);
             dial(target, background, now);
         }
@@ -340,6 +344,15 @@ public final class MasterConnector implements StepLoop.Step {
         round = List.of();
         roundBegun = false;
         notBefore = now;
+    }
+
+    /** A handshake that is under way goes on, because it may be with the active master. */
+    private void redirect(Connection refused, String why) {
+        connections.stream()
+                .filter(each -> each.id() == refused.id() || !each.stream().isConnected())
+                .forEach(this::close);
+        unresponsive.clear();
+        noteEnd(refused.master(), why);
     }
 
     /** Closes all connections, and forgets which addresses were unresponsive. */

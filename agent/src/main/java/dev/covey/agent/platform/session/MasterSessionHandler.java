@@ -182,12 +182,7 @@ public final class MasterSessionHandler {
 
     SessionOutcome step(long now) {
         discountOwnPause(now);
-        Duration limit = live
-                ? idleTimeout(now)
-                : timeouts.welcome(
-                        master,
-                        book.hasSeveralMasters() && dependencies.leases().holdsAny(),
-                        now);
+        Duration limit = live ? idleTimeout(now) : welcomeTimeout(now);
         Duration left = limit.minusNanos(now - lastHeard);
         if (!left.isPositive()) {
             return giveUp(limit);
@@ -205,6 +200,13 @@ public final class MasterSessionHandler {
         sendProbeReport();
         Duration untilBeat = Duration.ofNanos(heartbeatAt - now);
         return sleep(untilBeat.compareTo(left) < 0 ? untilBeat : left, now);
+    }
+
+    private Duration welcomeTimeout(long now) {
+        boolean leased = dependencies.leases().holdsAny();
+        return stream.isConnected() && !leased
+                ? timeouts.welcomeWhileConnected(master, now)
+                : timeouts.welcome(master, leased && book.hasSeveralMasters(), now);
     }
 
     private SessionOutcome sleep(Duration time, long now) {

@@ -57,6 +57,14 @@ final class SessionTimeouts {
         return shorter(usual.multipliedBy(1L << missedWelcomes.getOrDefault(master, 0)), limit);
     }
 
+    /**
+     * Returns the time for registering at a master that has accepted the connection, for a node without leases. Many
+     * agents arrive at once after a failover, and each one that starts over adds a handshake to the queue.
+     */
+    Duration welcomeWhileConnected(String master, long now) {
+        return Collections.max(List.of(max(), welcome(master, false, now)));
+    }
+
     /** Returns how long the master of an open session may be unresponsive. */
     Duration silence(boolean runsSingletons, long now) {
         Duration usual = delays.between(min(), max(), now);
@@ -76,9 +84,13 @@ final class SessionTimeouts {
         vouchedFor = master;
     }
 
+    boolean isNamedActive(String master) {
+        return master.equals(vouchedFor);
+    }
+
     /** Returns whether a late welcome is probably due to load, which connections to other masters would add to. */
     boolean expectsDelay(String master) {
-        return master.equals(vouchedFor) || starved.getAsBoolean();
+        return isNamedActive(master) || starved.getAsBoolean();
     }
 
     void missedWelcome(String master) {

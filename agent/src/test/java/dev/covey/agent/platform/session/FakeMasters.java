@@ -19,8 +19,10 @@ import dev.covey.wire.v1.NodeRequestInput;
 import dev.covey.wire.v1.Refused;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -60,6 +62,9 @@ final class FakeMasters implements MasterDialer {
     private final Map<String, BiConsumer<Caller, FromAgent>> scripts = new HashMap<>();
     final Map<String, Caller> callers = new HashMap<>();
     final List<String> dialled = new ArrayList<>();
+
+    /** The masters whose connections are known to be open before they answer. */
+    final Set<String> accepting = new HashSet<>();
 
     /** How a master answers each message; a master without a script is a black hole. */
     void script(String master, BiConsumer<Caller, FromAgent> answer) {
@@ -102,6 +107,11 @@ final class FakeMasters implements MasterDialer {
             @Override
             public BlockingBidiStream<NodeRequestInput, NodeReply> openReply() {
                 throw new AssertionError("this test sends no node requests");
+            }
+
+            @Override
+            public boolean isConnected() {
+                return accepting.contains(master) && !caller.closed;
             }
 
             @Override

@@ -207,6 +207,21 @@ final class MasterConnectorTest {
     }
 
     @Test
+    void aSlowHandshakeOutlastsTheNextAttemptAndItsRedirect() {
+        know(FakeMasters.list(1, "m2", "m1", "m3"));
+        masters.accepting.add("m2");
+        masters.script("m1", FakeMasters.standby(() -> FakeMasters.list(2, "m3", "m1", "m2")));
+        masters.accepting.add("m3");
+        pass(Duration.ofSeconds(7));
+
+        welcoming(1, 1).accept(masters.caller("m2"), masters.caller("m2").heard.getFirst());
+        pass(Duration.ofMillis(10));
+
+        assertThat(masters.dialled).containsOnlyOnce("m2");
+        assertThat(connector.status()).isEqualTo(new MasterConnector.ConnectionStatus(true, "m2", ""));
+    }
+
+    @Test
     void aMasterThatStopsRespondingIsLeftWithinThreeSecondsAndTriedLast() {
         masters.script("m1", welcoming(1, 1));
         masters.script("m2", welcoming(1, 2));
