@@ -5,6 +5,7 @@ import dev.covey.agent.platform.hoststate.ChangeCounters;
 import dev.covey.agent.platform.hoststate.HostResource;
 import dev.covey.agent.platform.hoststate.NetworkDevice;
 import dev.covey.runtime.process.DetachedCommand;
+import dev.covey.runtime.process.ProgramResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -108,7 +109,12 @@ record WireGuardDevice(
                     .orElseThrow(
                             () -> new IOException("The kernel has no WireGuard, and wireguard-go is not installed."));
             List<String> command = DetachedCommand.of("wireguard", List.of(program.toString(), name));
-            programs.output(command.toArray(String[]::new));
+            ProgramResult result = programs.run("", command.toArray(String[]::new));
+            if (!result.succeeded()) {
+                // It prints a banner before the reason.
+                throw new IOException(
+                        "wireguard-go failed: " + result.text().lines().reduce("", (_, last) -> last));
+            }
         }
     }
 
