@@ -299,13 +299,10 @@ public final class DockerEngine implements InstanceEngine {
         PublishedPorts.resetUdpFlows(programs, applied.ports(instance.getId()));
         applied.save(instance);
         access.call("to create the container", docker -> {
-            // Its network must not be pruned before the container exists.
-            synchronized (networks) {
-                docker.request("POST", "/containers/create")
-                        .query("name", DockerConnection.name(instance.getId()))
-                        .body(settings(docker, instance, image))
-                        .send();
-            }
+            networks.withoutPruning(() -> docker.request("POST", "/containers/create")
+                    .query("name", DockerConnection.name(instance.getId()))
+                    .body(settings(docker, instance, image))
+                    .send());
             try {
                 disks.adopt(docker, instance, declared.of(instance.getId()));
             } catch (IOException e) {
@@ -321,7 +318,9 @@ public final class DockerEngine implements InstanceEngine {
         });
     }
 
-    private ObjectNode settings(DockerConnection docker, InstanceItem instance, String image) throws IOException {
+    /** Creates the container's network if it is missing, which two threads must not try at once. */
+    private synchronized ObjectNode settings(DockerConnection docker, InstanceItem instance, String image)
+            throws IOException {
         ObjectNode container = Json.object().put("Image", image);
         container.putObject("Labels").put(NODE, node).put(INSTANCE, instance.getId());
         container.putObject("Volumes");

@@ -17,6 +17,8 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Creates and deletes the bridge networks of one node's containers. */
-record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
+final class DockerNetworks {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerNetworks.class);
 
@@ -32,6 +34,33 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     private static final String MTU = "1420";
 
     private static final String PODMAN_CREATE = "/v4.0.0/libpod/networks/create";
+
+    private final String node;
+    private final HostsFiles files;
+    private final HostPrograms programs;
+    private final ReadWriteLock pruning = new ReentrantReadWriteLock();
+
+    /** Creates a container, and perhaps its network. */
+    @FunctionalInterface
+    interface Creation {
+        void run() throws IOException;
+    }
+
+    DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
+        this.node = node;
+        this.files = files;
+        this.programs = programs;
+    }
+
+    /** Keeps a new network from being pruned before its container exists. Several creations may run at once. */
+    void withoutPruning(Creation creation) throws IOException {
+        pruning.readLock().lock();
+        try {
+            creation.run();
+        } finally {
+            pruning.readLock().unlock();
+        }
+    }
 
     /** Configures the published ports of a new container. */
     static void publish(InstanceItem instance, ObjectNode container) {
@@ -188,7 +217,16 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     }
 
     /** Deletes the networks that no container uses. */
-    synchronized void prune(DockerConnection docker) throws IOException {
+    void prune(DockerConnection docker) throws IOException {
+        pruning.writeLock().lock();
+        try {
+            deleteUnused(docker);
+        } finally {
+            pruning.writeLock().unlock();
+        }
+    }
+
+    private void deleteUnused(DockerConnection docker) throws IOException {
         Set<String> used = used(docker.containersOf(node, Listed.ALL));
         for (JsonNode network : docker.request("GET", "/networks").json()) {
             String name = network.required("Name").asString();

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Moves one instance towards its assignment. A step gathers the facts, lets {@link LifecycleDecision} choose an action
  * and {@link LifecycleEffects} perform it, and repeats that until an action has a status to report. See
- * {@code docs/instance-lifecycle.md}. For the thread of its {@link InstanceReconciler}.
+ * {@code docs/instance-lifecycle.md}. Not thread-safe.
  */
 final class InstanceLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceLifecycle.class);
@@ -26,6 +26,7 @@ final class InstanceLifecycle {
     private static final int MAX_ACTIONS = 16;
 
     private final InstanceReconciler.Dependencies dependencies;
+    private final OverlappingStarts starts;
     private final InstanceMarks marks;
     private final BooleanSupplier machineIsStopping;
     private final LifecycleMemory memory;
@@ -33,7 +34,9 @@ final class InstanceLifecycle {
     /** The assignment at the last step that was free to act. */
     private InstanceItem previous = InstanceItem.getDefaultInstance();
 
-    InstanceLifecycle(InstanceReconciler.Dependencies dependencies, BooleanSupplier machineIsStopping) {
+    InstanceLifecycle(
+            InstanceReconciler.Dependencies dependencies, OverlappingStarts starts, BooleanSupplier machineIsStopping) {
+        this.starts = starts;
         this.dependencies = dependencies;
         this.marks = dependencies.marks();
         this.machineIsStopping = machineIsStopping;
@@ -60,7 +63,7 @@ final class InstanceLifecycle {
         if (calling.isPresent()) {
             return report(one, calling.get());
         }
-        LifecycleEffects effects = new LifecycleEffects(dependencies, memory, one, container, neighbours, now);
+        LifecycleEffects effects = new LifecycleEffects(dependencies, starts, memory, one, container, neighbours, now);
         if (!marks.tryLock(one.getId())) {
             return report(one, effects.leaveToMigration(""));
         }

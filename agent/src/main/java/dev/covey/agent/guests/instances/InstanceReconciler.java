@@ -15,6 +15,7 @@ import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,7 @@ public final class InstanceReconciler implements StepLoop.Step {
     private final AssignmentHistory history;
     private final UnassignedGrace grace;
     private final GracefulRemoval shutdowns;
+    private final OverlappingStarts starts;
     private final String source;
     private final Map<String, InstanceLifecycle> lifecycles = new HashMap<>();
 
@@ -125,6 +127,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         this.history = new AssignmentHistory(memory);
         this.grace = new UnassignedGrace(dependencies.inTouch());
         this.shutdowns = new GracefulRemoval(engine, dependencies.background());
+        this.starts = new OverlappingStarts(dependencies.background());
         this.source = PREFIX + engine.workload();
     }
 
@@ -156,26 +159,22 @@ public final class InstanceReconciler implements StepLoop.Step {
             dependencies.sampler().watch(engine.workload(), wanted, containers);
             List<InstanceItem> neighbours = instances(section, PREFIX).toList();
             Map<String, String> blocks = blocks(section);
+            List<Runnable> independent = new ArrayList<>();
             for (InstanceItem one : wanted.values()) {
-                InstanceLifecycle lifecycle = lifecycles.computeIfAbsent(
-                        one.getId(), _ -> new InstanceLifecycle(dependencies, report::isMachineStopping));
-                String blocked = blocks.get(PREFIX + one.getId());
-                InstanceItem allowed = blocked == null
-                        ? one
-                        : one.toBuilder()
-                                .setRunning(false)
-                                .setShutdownSeconds(1)
-                                .build();
-                ItemStatus status =
-                        lifecycle.step(allowed, Optional.ofNullable(containers.get(one.getId())), neighbours, now);
-                if (blocked != null) {
-                    status = status.toBuilder()
-                            .setState(ItemStatus.State.FAILED)
-                            .setWhy(blocked + " Restart it to let it run again.")
-                            .build();
+                String key = PREFIX + one.getId();
+                var container = Optional.ofNullable(containers.get(one.getId()));
+                Runnable step = () -> statuses.put(
+                        key,
+                        downgrades.explain(
+                                one.getId(),
+                                step(one, container, neighbours, Optional.ofNullable(blocks.get(key)), now)));
+                if (startsIndependently(one, container)) {
+                    independent.add(step);
+                } else {
+                    step.run();
                 }
-                statuses.put(PREFIX + one.getId(), downgrades.explain(one.getId(), status));
             }
+            starts.runAll(independent);
             lifecycles.keySet().retainAll(wanted.keySet());
             shutdowns.remember(wanted.values(), containers.keySet());
             clean(assigned, containers.keySet(), section.incarnation(), now);
@@ -193,6 +192,35 @@ public final class InstanceReconciler implements StepLoop.Step {
                 .build());
         report.items(source, statuses);
         return lifecycles.values().stream().anyMatch(InstanceLifecycle::isBusy) ? BUSY_POLL_INTERVAL : POLL_INTERVAL;
+    }
+
+    private ItemStatus step(
+            InstanceItem one,
+            Optional<InstanceEngine.Container> container,
+            List<InstanceItem> neighbours,
+            Optional<String> block,
+            long now) {
+        InstanceLifecycle lifecycle = lifecycles.computeIfAbsent(
+                one.getId(), _ -> new InstanceLifecycle(dependencies, starts, report::isMachineStopping));
+        if (block.isEmpty()) {
+            return lifecycle.step(one, container, neighbours, now);
+        }
+        InstanceItem stopped =
+                one.toBuilder().setRunning(false).setShutdownSeconds(1).build();
+        return lifecycle.step(stopped, container, neighbours, now).toBuilder()
+                .setState(ItemStatus.State.FAILED)
+                .setWhy(block.get() + " Restart it to let it run again.")
+                .build();
+    }
+
+    /** Returns whether a container is to be started, and has no volume, lease or boot order that ties it to others. */
+    private static boolean startsIndependently(InstanceItem one, Optional<InstanceEngine.Container> container) {
+        return one.getRunning()
+                && container.filter(InstanceEngine.Container::running).isEmpty()
+                && !one.hasMachine()
+                && !one.getSingleton()
+                && one.getVolumesCount() == 0
+                && one.getBootOrder() == 0;
     }
 
     /** Returns the blocks that still hold. One ends when its instance is restarted, stopped or gone. */

@@ -19,6 +19,7 @@ final class LifecycleEffects {
             new Outcome(State.WAITING, "Waiting for the masters to confirm that the instance runs nowhere else.");
 
     private final InstanceReconciler.Dependencies dependencies;
+    private final OverlappingStarts starts;
     private final InstanceEngine engine;
     private final InstanceMarks marks;
     private final LifecycleMemory memory;
@@ -29,12 +30,14 @@ final class LifecycleEffects {
 
     LifecycleEffects(
             InstanceReconciler.Dependencies dependencies,
+            OverlappingStarts starts,
             LifecycleMemory memory,
             InstanceItem one,
             Optional<InstanceEngine.Container> container,
             List<InstanceItem> neighbours,
             long now) {
         this.dependencies = dependencies;
+        this.starts = starts;
         this.engine = dependencies.engine();
         this.marks = dependencies.marks();
         this.memory = memory;
@@ -304,7 +307,7 @@ final class LifecycleEffects {
             return outcome(State.PREPARING, unready.get());
         }
         if (container.isEmpty()) {
-            engine.create(one);
+            starts.whileOthersGoOn(() -> engine.create(one));
         } else if (engine.isOutdated(one)) {
             return inBackground(State.PREPARING, "Applying its new settings.", () -> engine.rebuild(one));
         }
@@ -350,7 +353,7 @@ final class LifecycleEffects {
         if (once) {
             startOnce();
         } else {
-            engine.start(one);
+            starts.whileOthersGoOn(() -> engine.start(one));
         }
         memory.on(Event.RUNS);
         memory.health.started(one);
