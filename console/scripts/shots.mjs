@@ -40,6 +40,7 @@ const PAGES = [
   ["clusters", "/elastic"],
   ["cluster", "/elastic/shop?period=10m"], // with SEED=elastic
   ["cluster-logs", "/elastic/shop?tab=logs"], // with SEED=elastic
+  ["project", "/projects/wiki"], // with ./dev screenshots
   ["volumes", "/clusters/self/volumes"],
   ["volume", "/clusters/self/volumes/database-root"], // with SEED=guests
   ["backups", "/clusters/self/backups"], // with SEED=guests
