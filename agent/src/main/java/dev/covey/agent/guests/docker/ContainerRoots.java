@@ -246,4 +246,15 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
             throws IOException {
         docker.load(new RootArchive(layers, image(tag), Json.readTree(configuration)), repository, tag);
     }
+
+    /** Returns the absolute paths of the {@code VOLUME}s in an instance's root image; none if it has no such image. */
+    List<String> declaredPaths(String instance) throws InstanceException {
+        return access.call(
+                "to look up an image",
+                docker -> docker.imageId(image(instance)).isEmpty()
+                        ? List.<String>of()
+                        : docker.inspectImage(image(instance)).at("/Config/Volumes").propertyNames().stream()
+                                .map(path -> "/" + plain(path))
+                                .toList());
+    }
 }

@@ -258,7 +258,7 @@ public final class DockerEngine implements InstanceEngine {
         if (instance.getVolumesCount() == 0 || !(instance.getRunning() || mustFillFromOldDisk(instance))) {
             return Optional.empty();
         }
-        return new VolumeReadiness(storage.volumes(), storage.mounts(), applied, declared)
+        return new VolumeReadiness(storage.volumes(), storage.mounts(), roots, applied, declared)
                 .whyNotReady(instance, neighbours, containers());
     }
 

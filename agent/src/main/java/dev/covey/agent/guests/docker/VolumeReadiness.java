@@ -7,6 +7,7 @@ import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides whether a container may mount its volumes now. */
-record VolumeReadiness(VolumeStore store, VolumeMounts mounts, AppliedSettings applied, DeclaredVolumes declared) {
+record VolumeReadiness(
+        VolumeStore store,
+        VolumeMounts mounts,
+        ContainerRoots roots,
+        AppliedSettings applied,
+        DeclaredVolumes declared) {
 
     /** A deleted container that is still shutting down shares nothing, or its successor would run beside it. */
     Optional<String> whyNotReady(
@@ -47,9 +53,11 @@ record VolumeReadiness(VolumeStore store, VolumeMounts mounts, AppliedSettings a
             throws InstanceException {
         for (VolumeItem volume : instance.getVolumesList()) {
             for (InstanceItem other : neighbours) {
-                if (hasDataFor(other, volume.getId(), containers)
-                        && !hasDataFor(instance, volume.getId(), containers)
-                        && isNew(volume)) {
+                if (!other.getId().equals(instance.getId())
+                        && volumeIds(other).anyMatch(volume.getId()::equals)
+                        && isNew(volume)
+                        && hasDataFor(other, volume.getId(), containers)
+                        && !hasDataFor(instance, volume.getId(), containers)) {
                     return Optional.of("Waiting for instance '%s' to copy its data into volume '%s' when it starts."
                             .formatted(other.getName(), volume.getName()));
                 }
@@ -61,21 +69,20 @@ record VolumeReadiness(VolumeStore store, VolumeMounts mounts, AppliedSettings a
     /** Returns whether an instance has run with a {@code VOLUME} of its image where it now gets a volume. */
     private boolean hasDataFor(InstanceItem instance, String volume, Map<String, InstanceEngine.Container> containers)
             throws InstanceException {
-        Optional<String> path = instance.getVolumesList().stream()
+        String path = instance.getVolumesList().stream()
                 .filter(each -> each.getId().equals(volume))
                 .map(VolumeItem::getPath)
-                .findFirst();
-        if (path.isEmpty()) {
-            return false;
-        }
-        boolean isAdded = applied.find(instance.getId()).stream()
+                .findFirst()
+                .orElseThrow();
+        // The data is in the old container, and after its rebuild in its root image or in a volume of the engine.
+        List<String> paths = new ArrayList<>(roots.declaredPaths(instance.getId()));
+        if (applied.find(instance.getId()).stream()
                 .flatMap(VolumeReadiness::volumeIds)
-                .noneMatch(volume::equals);
-        return declared.covering(instance.getId(), path.get()).isPresent()
-                || (isAdded
-                        && Optional.ofNullable(containers.get(instance.getId())).stream()
-                                .flatMap(container -> container.declaredPaths().stream())
-                                .anyMatch(each -> (path.get() + "/").startsWith(each + "/")));
+                .noneMatch(volume::equals)) {
+            Optional.ofNullable(containers.get(instance.getId())).ifPresent(old -> paths.addAll(old.declaredPaths()));
+        }
+        return declared.covering(instance.getId(), path).isPresent()
+                || paths.stream().anyMatch(each -> (path + "/").startsWith(each + "/"));
     }
 
     private boolean isNew(VolumeItem volume) throws InstanceException {

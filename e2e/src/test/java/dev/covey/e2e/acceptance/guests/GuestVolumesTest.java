@@ -239,7 +239,7 @@ final class GuestVolumesTest {
         lab.covey("instance create old --image seeded --memory 64M --node master" + SERVICE);
         lab.exec("old", "echo row >/www/file");
         lab.covey("volume create both --size 300M");
-        lab.covey("volume attach both old --path /www --no-wait");
+        lab.covey("volume attach both old --path /www");
         lab.covey("instance create new --image web --memory 64M --volume both:/www --no-wait" + SERVICE);
         VpnTestCluster.until("it waits", () -> lab.covey("instance show new").contains("for instance 'old' to copy"));
 
