@@ -4622,7 +4622,7 @@ export interface Paths {
   };
   "unreadable-rows/{row}": {
     GET: { answer: RowContent };
-    PUT: { body: ReplaceRowRequest; answer: undefined };
+    PUT: { query: { destroyData?: boolean }; body: ReplaceRowRequest; answer: undefined };
     DELETE: { query: { destroyData?: boolean }; answer: undefined };
   };
   "upgrade": {
