@@ -245,8 +245,7 @@ public final class ApiFixture implements AutoCloseable {
 
             @Override
             public String open(String row, SealedSecret sealed) {
-                FieldChecks.require(
-                        sealed.box().startsWith(ResourceSeeder.sealed("").box()), "box", "cannot be opened.");
+                FieldChecks.require(!sealed.box().startsWith("damaged"), "box", "cannot be opened.");
                 return ResourceSeeder.open(sealed);
             }
         };

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,7 +25,7 @@ final class OverlappingStartsTest {
                 assertThatCode(() -> starts.whileOthersGoOn(fourCalls::arriveAndAwaitAdvance))
                         .doesNotThrowAnyException();
                 int before = unguarded[0];
-                Thread.yield();
+                LockSupport.parkNanos(1);
                 unguarded[0] = before + 1;
             };
 
