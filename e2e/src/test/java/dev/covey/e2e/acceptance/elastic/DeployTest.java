@@ -145,6 +145,7 @@ final class DeployTest {
                 .contains("the previous one is back", "GET /missing")
                 .endsWith("exit 1\n");
         VpnTestCluster.until("it serves again", () -> covey("service show shop").contains("Active"));
+        assertThat(covey("service update shop --health-path /index.html")).endsWith("exit 0\n");
         write("{kind: cluster, name: shop, healthPath: /missing, startupTimeoutSeconds: 5}");
         assertThat(covey("apply -f /root/shop.yaml")).contains("GET /missing").endsWith("exit 1\n");
         machines.covey(master, "cluster delete shop --yes");
