@@ -25,6 +25,7 @@ import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.net.DnsZone;
 import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.net.FreePorts;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
@@ -69,10 +70,8 @@ class ZoneServerTest {
     private int port;
 
     @BeforeEach
-    void start() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-            port = free.getLocalPort();
-        }
+    void start() {
+        port = FreePorts.block();
         node("m1", "127.0.0.1", NodeStatus.State.READY, NodeRole.MASTER);
         node("m2", "10.0.0.2", NodeStatus.State.LOST, NodeRole.MASTER);
         node("w1", "2001:db8::7", NodeStatus.State.READY, NodeRole.WORKER);
