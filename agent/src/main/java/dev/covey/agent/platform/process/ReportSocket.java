@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -33,6 +34,9 @@ public final class ReportSocket implements AutoCloseable {
     private final Consumer<String> sink;
     private final Set<SocketChannel> open = ConcurrentHashMap.newKeySet();
 
+    /** Held for as long as connections are accepted. */
+    private final Object accepting = new Object();
+
     /**
      * Starts to listen.
      *
@@ -50,12 +54,17 @@ public final class ReportSocket implements AutoCloseable {
         executor.execute(this::accept);
     }
 
+    /** Stops listening, and then ends the connections. The executor's threads may be interrupted afterwards. */
     @Override
-    public synchronized void close() {
+    public void close() {
         try {
             server.close();
-            for (SocketChannel each : open) {
-                each.close();
+            // A daemon reconnects as soon as its connection ends. A waiting accept could still take the new one, and
+            // the JDK leaks it if that thread is interrupted. The daemon would then report to nobody for ever.
+            synchronized (accepting) {
+                for (SocketChannel each : open) {
+                    each.close();
+                }
             }
         } catch (IOException e) {
             LOG.debug("cannot close a report socket", e);
@@ -63,21 +72,22 @@ public final class ReportSocket implements AutoCloseable {
     }
 
     private void accept() {
-        while (server.isOpen()) {
-            try {
-                admit(server.accept());
-            } catch (IOException e) {
-                LOG.debug("cannot accept a connection", e);
-                TaskRunner.pause(AFTER_FAILURE); // avoids spinning when file descriptors run out
+        synchronized (accepting) {
+            while (server.isOpen()) {
+                try {
+                    admit(server.accept());
+                } catch (ClosedChannelException e) {
+                    return;
+                } catch (IOException e) {
+                    LOG.debug("cannot accept a connection", e);
+                    TaskRunner.pause(AFTER_FAILURE); // avoids spinning when file descriptors run out
+                }
             }
         }
     }
 
-    /**
-     * A daemon reconnects at once when {@link #close} ends its connection, and a waiting accept may still return it.
-     */
-    private synchronized void admit(SocketChannel channel) throws IOException {
-        if (!server.isOpen() || open.size() >= MAX_CONNECTIONS) {
+    private void admit(SocketChannel channel) throws IOException {
+        if (open.size() >= MAX_CONNECTIONS) {
             channel.close();
         } else {
             open.add(channel);
