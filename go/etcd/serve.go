@@ -6,6 +6,7 @@ import (
 	"net"
 	"os"
 	"os/signal"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -66,6 +67,22 @@ type maintenance struct {
 	pb.MaintenanceServer
 	member      *etcdserver.EtcdServer
 	idleSeconds atomic.Int64
+	mu          sync.Mutex // guards applied
+	applied     uint64
+}
+
+// appliedIndex also counts a snapshot from the leader. etcd's own index stays behind it until the
+// next write, so a new member of an idle cluster would not seem to catch up.
+func (m *maintenance) appliedIndex() uint64 {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	committed := m.member.CommittedIndex()
+	select {
+	case <-m.member.ApplyWait(committed):
+		m.applied = max(m.applied, committed)
+	default:
+	}
+	return max(m.applied, m.member.AppliedIndex())
 }
 
 // Status also tells this process that Covey still runs. It replaces etcd's own, which panics while
@@ -76,7 +93,7 @@ func (m *maintenance) Status(context.Context, *pb.StatusRequest) (*pb.StatusResp
 		Version:          version.Cluster(version.Version),
 		Leader:           m.member.Lead(),
 		RaftTerm:         m.member.Term(),
-		RaftAppliedIndex: m.member.AppliedIndex(),
+		RaftAppliedIndex: m.appliedIndex(),
 		RaftIndex:        m.member.CommittedIndex(),
 		DbSizeInUse:      m.member.Backend().SizeInUse(),
 	}
@@ -114,14 +131,15 @@ var memberService = grpc.ServiceDesc{
 func awaitChange(
 	server any, ctx context.Context, decode func(any) error, _ grpc.UnaryServerInterceptor,
 ) (any, error) {
-	member, known := server.(*maintenance).member, &pb.StatusResponse{}
+	admin := server.(*maintenance)
+	member, known := admin.member, &pb.StatusResponse{}
 	if err := decode(known); err != nil {
 		return nil, err
 	}
 	tick := time.NewTicker(200 * time.Millisecond)
 	defer tick.Stop()
 	for member.Lead() == known.Leader && member.Term() == known.RaftTerm &&
-		member.CommittedIndex() == known.RaftIndex && member.AppliedIndex() == known.RaftAppliedIndex {
+		member.CommittedIndex() == known.RaftIndex && admin.appliedIndex() == known.RaftAppliedIndex {
 		select {
 		case <-member.LeaderChangedNotify():
 		case <-tick.C:
