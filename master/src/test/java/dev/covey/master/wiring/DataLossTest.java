@@ -184,6 +184,14 @@ final class DataLossTest {
     }
 
     @Test
+    void andAVolumeThatIsMadeFromADiskImage() {
+        cluster.write("POST volumes {'name': 'disk', 'bytes': 8589934592, 'image': 'debian'}");
+
+        assertThat(plannedLosses("POST volumes/disk:attach {'instance': 'blog', 'path': '/data'}"))
+                .contains("can take over the worker");
+    }
+
+    @Test
     void aRebootThatMovesAReplicaIsMarked() {
         var progress = new RebootProgress("reboot", List.of("w1"), Optional.empty());
         assertThat(new DataLossGuard(InstanceDataLoss.RULES, false)

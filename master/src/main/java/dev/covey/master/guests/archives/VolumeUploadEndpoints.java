@@ -147,7 +147,9 @@ public record VolumeUploadEndpoints(CommandExecutor executor, NodeRequestBroker 
                     .worker(resources, "", false);
             VolumeSpec spec = VolumeSpec.of(request.bytes(), pool, new VolumeSpec.Origin(node, "", ""));
             VolumeRoom.require(resources, spec, node, spec.bytes());
-            builder.create(ResourceMeta.first(id, request.name(), context.now()), spec.filledBy(VolumeSpec.UPLOAD));
+            builder.create(
+                    ResourceMeta.first(id, request.name(), context.now()),
+                    PlacedVolume.untrusted(resources, spec).filledBy(VolumeSpec.UPLOAD));
             return CommandPlan.of(builder, new Key(GuestKinds.VOLUME, id), "name " + request.name());
         });
     }

@@ -143,6 +143,6 @@ public record ProtectionView(
         String volumes = replicated
                 ? "It starts on its replicas' worker, without the writes since the last replication."
                 : "It starts on another worker with the same volumes.";
-        return spec.options().rootVolume().isPresent() ? volumes : volumes + " Its files outside volumes are lost.";
+        return spec.options().rootVolume().isPresent() ? volumes : volumes + " Its files outside volumes stay behind.";
     }
 }

@@ -52,8 +52,8 @@ public final class VolumeAttachments {
                 volume.resource(),
                 volume.spec()
                         .attachedTo(id)
-                        .withWrittenByMachine(volume.spec()
-                                .writtenByMachine()
+                        .withUntrusted(volume.spec()
+                                .untrusted()
                                 .filter(_ -> instance.options().machine().isPresent())));
         return next;
     }
@@ -64,24 +64,21 @@ public final class VolumeAttachments {
      * @param sharer id of a container that keeps it; empty for none
      */
     public static VolumeSpec detached(Resources resources, PlacedVolume volume, String sharer) {
-        boolean ofMachine = volume.users(resources).stream()
-                .anyMatch(user -> user.spec().options().machine().isPresent());
-        VolumeSpec next = volume.spec().attachedTo(sharer);
-        return ofMachine && FeatureLevel.isKnownToReach(resources.view(), 2)
-                ? next.withWrittenByMachine(Optional.of(true))
-                : next;
+        return volume.markIfUntrusted(resources, volume.spec().attachedTo(sharer));
     }
 
-    /** Returns a warning for each volume of a virtual machine that a container gets in a change. */
+    /**
+     * Returns a warning for each volume of a virtual machine or from a disk image that a container gets in a change.
+     */
     public static Stream<String> untrustedVolumes(
             Resources before, Optional<WorkerInstanceSpec> old, Optional<WorkerInstanceSpec> next) {
         return next.filter(spec -> spec.options().machine().isEmpty()).stream()
                 .flatMap(spec -> spec.options().volumes().stream())
                 .filter(mount -> old.filter(spec -> spec.mounts(mount.volume())).isEmpty())
                 .flatMap(mount -> before.get(GuestKinds.VOLUME, mount.volume()).stream())
-                .filter(volume -> volume.spec().writtenByMachine().isPresent())
+                .filter(volume -> volume.spec().untrusted().isPresent())
                 .map(volume ->
-                        "A virtual machine has written volume '%s', which the worker's kernel will mount. A file system that was made to attack the kernel can take over the worker."
+                        "Volume '%s' comes from a virtual machine or a disk image, and the worker's kernel will mount it. A file system that was made to attack the kernel can take over the worker."
                                 .formatted(volume.name()));
     }
 

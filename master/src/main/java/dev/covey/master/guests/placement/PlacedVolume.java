@@ -1,5 +1,6 @@
 package dev.covey.master.guests.placement;
 
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
@@ -211,5 +212,19 @@ public record PlacedVolume(
                         .owner()
                         .filter(owner -> !resources.exists(CoreKinds.CLUSTER, owner.cluster()))
                         .isPresent());
+    }
+
+    /** Returns the specification of this volume or of a copy, marked if its content is not a container's own. */
+    public VolumeSpec markIfUntrusted(Resources resources, VolumeSpec next) {
+        boolean ofMachine = users(resources).stream()
+                .anyMatch(user -> user.spec().options().machine().isPresent());
+        return ofMachine || spec().untrusted().isPresent() ? untrusted(resources, next) : next;
+    }
+
+    /**
+     * Marks a volume whose file system anybody can have made. Until the upgrade from 0.1.0 is final, there is no mark.
+     */
+    public static VolumeSpec untrusted(Resources resources, VolumeSpec spec) {
+        return FeatureLevel.isKnownToReach(resources.view(), 2) ? spec.withUntrusted(Optional.of(true)) : spec;
     }
 }

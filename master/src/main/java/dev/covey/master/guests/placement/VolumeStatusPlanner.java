@@ -336,7 +336,7 @@ public final class VolumeStatusPlanner {
                 "%s-%s-%s".formatted(DisplayNames.prefix(volume.name(), 36), suffix, id.substring(id.length() - 8));
         VolumeSpec kept = VolumeSpec.of(volume.spec().bytes(), volume.spec().pool(), copy)
                 .withSnapshots(copy.copy().equals(volume.location().copy()) ? snapshots(volume, 0) : List.of());
-        builder.create(ResourceMeta.first(id, name, context.time()), kept);
+        builder.create(ResourceMeta.first(id, name, context.time()), volume.markIfUntrusted(resources, kept));
         return name;
     }
 

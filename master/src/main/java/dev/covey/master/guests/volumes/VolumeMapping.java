@@ -52,7 +52,8 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
         VolumeRoom.require(resources, spec, node, spec.bytes());
         var volume =
                 PlacedVolume.of(resources, new Resource<>(GuestKinds.VOLUME, write.meta(), spec, Optional.empty(), 0));
-        return spec.withReplication(replication(volume, settings, write));
+        return (settings.image().isEmpty() ? spec : PlacedVolume.untrusted(resources, spec))
+                .withReplication(replication(volume, settings, write));
     }
 
     @Override

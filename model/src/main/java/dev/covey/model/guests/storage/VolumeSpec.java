@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param holdsData whether anything can have been written to it
  * @param filling id of the operation that is writing its content, or {@link #UPLOAD}; it cannot be attached meanwhile
  * @param deleting whether a worker is deleting it from its shared pool
- * @param writtenByMachine present if a virtual machine has had it, until it is attached to a container
+ * @param untrusted present if a virtual machine or a disk image has written it, until it is attached to a container
  */
 @Copyable
 @OmitsAbsentFields
@@ -34,7 +34,7 @@ public record VolumeSpec(
         List<VolumeSnapshot> snapshots,
         String filling,
         boolean deleting,
-        @SinceLevel(2) Optional<Boolean> writtenByMachine)
+        @SinceLevel(2) Optional<Boolean> untrusted)
         implements ResourceSpec, VolumeSpecBuilder.With {
 
     /** The unit of volume sizes: 4 MiB, the default extent of LVM. */
