@@ -114,13 +114,15 @@ final class WorkloadRollouts {
         // No roll-out has tested a change such as a new health path, so the next checks must.
         boolean untested = change.action() instanceof PlannedChange.Update
                 && cluster.elastic().version() == compared;
-        awaitHealth(change.kind(), cluster, untested ? HealthReports.delay(cluster.elastic()) : Duration.ZERO);
+        JsonNode patch = change.action() instanceof PlannedChange.Update update ? update.patch() : Json.object();
+        awaitHealth(change.kind(), cluster, patch, untested ? HealthReports.delay(cluster.elastic()) : Duration.ZERO);
     }
 
     /**
-     * Throws unless the cluster has its least number of healthy instances between a delay and its start-up deadline.
+     * Throws unless the cluster has its least number of healthy instances between a delay and its start-up deadline,
+     * with the health check that the patch has set.
      */
-    private void awaitHealth(DeclaredKind kind, Api.Cluster cluster, Duration delay) {
+    private void awaitHealth(DeclaredKind kind, Api.Cluster cluster, JsonNode patch, Duration delay) {
         Instant earliest = waiter.now().plus(delay);
         Instant latest = earliest.plusSeconds(cluster.elastic().startupTimeoutSeconds());
         Api.Cluster last = Api.Cluster.of(waiter.until(
@@ -129,14 +131,14 @@ final class WorkloadRollouts {
                     Api.Elastic now = Api.Cluster.of(reply).elastic();
                     boolean draining =
                             deletes && now.instances().stream().anyMatch(each -> each.leaving() && !each.current());
-                    return isHealthy(now)
-                            ? !draining && !waiter.now().isBefore(earliest)
-                            : waiter.now().isAfter(latest);
+                    return HealthReports.isUndone(patch, Api.Cluster.of(reply))
+                            || (isHealthy(now)
+                                    ? !draining && !waiter.now().isBefore(earliest)
+                                    : waiter.now().isAfter(latest));
                 },
                 "It is not ready yet. See 'covey %s show'.".formatted(kind.word())));
-        if (!isHealthy(last.elastic())) {
-            throw new CliException(
-                    ExitCode.FAILED, CellFormatter.text(last.status().why()));
+        if (!isHealthy(last.elastic()) || HealthReports.isUndone(patch, last)) {
+            throw HealthReports.failure(patch, last);
         }
     }
 

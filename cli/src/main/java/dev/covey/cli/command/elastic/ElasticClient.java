@@ -2,9 +2,11 @@ package dev.covey.cli.command.elastic;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.apply.ClusterRun;
+import dev.covey.cli.apply.HealthReports;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.CommandWaiter;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.ApiRequests;
@@ -21,6 +23,7 @@ import dev.covey.model.PluralForms;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,15 +72,24 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
         String stable = noun.equals("cluster") ? path : ApiRequests.of(noun + "s", before.id());
         ApiReply answer = client.patch(stable, body);
         boolean started = Api.Operation.of(answer).hasAttempt();
-        var trial = new HealthCheckTrial(client, stable, before.elastic());
         // A new check may be meant for the instances of a new version.
-        if (!started && trial.isNeededFor(body)) {
-            trial.run(clock, options.output()::note);
+        if (!started && before.elastic().healthy() > 0 && HealthReports.setsCheck(body.json())) {
+            awaitChecks(stable, body, Api.Cluster.of(answer), clock);
         }
         options.output()
                 .done(
                         answer,
                         ClusterUpdateReport.of(noun, Api.Cluster.of(started ? client.get(stable) : answer), started));
+    }
+
+    private void awaitChecks(String stable, Api.UpdateClusterRequest body, Api.Cluster updated, InstantSource clock) {
+        options.output().note("Waiting for the first results of the new health check.");
+        new CommandWaiter(clock, HealthReports.delay(updated.elastic()), options.output()::note)
+                .poll(() -> Optional.of(Api.Cluster.of(options.client().get(stable)))
+                        .filter(now -> now.elastic().healthy() == 0 || HealthReports.isUndone(body.json(), now)))
+                .ifPresent(failed -> {
+                    throw HealthReports.failure(body.json(), failed);
+                });
     }
 
     void rollBack(OperationFollower follow, @Nullable Integer version, InstantSource clock) {

@@ -147,7 +147,9 @@ final class DeployTest {
         VpnTestCluster.until("it serves again", () -> covey("service show shop").contains("Active"));
         assertThat(covey("service update shop --health-path /index.html")).endsWith("exit 0\n");
         write("{kind: cluster, name: shop, healthPath: /missing, startupTimeoutSeconds: 5}");
-        assertThat(covey("apply -f /root/shop.yaml")).contains("GET /missing").endsWith("exit 1\n");
+        assertThat(covey("apply -f /root/shop.yaml"))
+                .contains("the previous one is back", "GET /missing")
+                .endsWith("exit 1\n");
         machines.covey(master, "cluster delete shop --yes");
     }
 

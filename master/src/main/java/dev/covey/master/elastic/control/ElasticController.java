@@ -89,7 +89,7 @@ public final class ElasticController implements Controller {
                 // Also stops and starts the members that it has drained.
                 ControllerOutput.removal(GuestKinds.INSTANCE),
                 ControllerOutput.removal(ElasticKinds.DOMAIN),
-                // Only to roll back a failed update.
+                // Only to undo a failed update.
                 ControllerOutput.rows(Key.specPrefix(CoreKinds.CLUSTER)),
                 ControllerOutput.rows(Key.specPrefix(ElasticKinds.LOAD_BALANCER)),
                 ControllerOutput.rows(ClusterVersion.PREFIX),

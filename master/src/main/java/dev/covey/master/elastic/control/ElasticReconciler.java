@@ -5,12 +5,15 @@ import dev.covey.master.elastic.autoscaler.Autoscaler;
 import dev.covey.master.elastic.autoscaler.LoadSample;
 import dev.covey.master.elastic.balancers.BackendItems;
 import dev.covey.master.elastic.balancers.BalancerDrainer;
+import dev.covey.master.elastic.balancers.FailedChecks;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.elastic.control.ElasticController.OwnedResources;
 import dev.covey.master.elastic.settings.NodePortAllocator;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Version;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.HealthCheckState;
+import dev.covey.master.guests.groups.HealthCheckState.HealthCheck;
 import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.SpreadState;
 import dev.covey.master.guests.networks.IpAddressAllocator;
@@ -80,6 +83,7 @@ final class ElasticReconciler {
     private final VersionHistory versions;
     private final JobScheduler jobs;
     private final InPlaceUpdater inPlace;
+    private final HealthCheckGuard healthChecks;
 
     ElasticReconciler(
             Resource<ClusterSpec, ClusterStatus> cluster,
@@ -107,6 +111,7 @@ final class ElasticReconciler {
         this.versions = new VersionHistory(resources.view(), cluster.id());
         this.jobs = new JobScheduler(new JobRuns(cluster, resources, context.time()), context, builder);
         this.inPlace = new InPlaceUpdater(spec, before, all, resources);
+        this.healthChecks = new HealthCheckGuard(spec, before, context.time());
     }
 
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
@@ -147,7 +152,26 @@ final class ElasticReconciler {
             failure = failure.map(cause -> new ClusterVersion.Failure(
                     cause.message() + " " + ClusterVersion.NOT_ROLLED_BACK, cause.instance(), cause.node()));
         }
+        Optional<HealthCheck> working = healthChecks.toRestore(members);
+        if (working.isPresent()) {
+            return save(restore(working.get(), members), failure);
+        }
         return save(converge(observedMembers, members, release.notice(), most), failure);
+    }
+
+    /** Undoes a change of the health check. The next pass gives the load balancers the restored one. */
+    private ElasticState restore(HealthCheck working, List<ElasticMember> members) {
+        String why = members.stream()
+                .map(member -> FailedChecks.why(resources, resources.require(GuestKinds.INSTANCE, member.id())))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .map(" "::concat)
+                .orElse("");
+        String message = "No instance passed the new health check, so the previous one is back." + why;
+        builder.update(cluster, new ElasticClusterSpec(spec.withListener(working.applyTo(spec.listener()))));
+        event(Severity.WARNING, "health_check_restored", "'%s': %s".formatted(cluster.name(), message));
+        return before.withHealthCheck(Optional.of(new HealthCheckState(
+                working, Optional.empty(), Optional.of(new ElasticState.Refusal(context.time(), message)))));
     }
 
     /**
@@ -204,8 +228,10 @@ final class ElasticReconciler {
                                 removed);
         ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(
                 spec, sized.size(), wanted.number(), members, before.status().state(), resources);
+        Optional<HealthCheckState> healthCheck = healthChecks.next(observed);
         List<String> warnings = Stream.of(
                         RollbackNotice.warning(refusal, context.time()),
+                        RollbackNotice.warning(healthCheck.flatMap(HealthCheckState::undone), context.time()),
                         spread.warning(),
                         new SiteDirectory(resources).warning(cluster))
                 .flatMap(Optional::stream)
@@ -231,7 +257,8 @@ final class ElasticReconciler {
                 drains.state(),
                 before.release(),
                 jobs.reconcile(before.nextRun()),
-                before.progress());
+                before.progress(),
+                healthCheck);
     }
 
     /** An update in place has no old instance whose removal would wait for {@code minReady}. */

@@ -8,6 +8,8 @@ import dev.covey.master.elastic.control.RolloutPhase;
 import dev.covey.master.elastic.control.RolloutStatus;
 import dev.covey.master.elastic.control.VersionHistory;
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.HealthCheckState;
+import dev.covey.master.guests.groups.HealthCheckState.HealthCheck;
 import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.operations.JobContext;
@@ -62,7 +64,7 @@ final class ProjectRollout {
      * @param since monotonic time, in nanoseconds
      * @param settling how long its health says nothing about the change
      */
-    private record Written(String id, int version, long since, Duration settling) {}
+    private record Written(String id, int version, HealthCheck check, long since, Duration settling) {}
 
     private final ProjectDeployJob owner;
     private final JobContext job;
@@ -167,7 +169,12 @@ final class ProjectRollout {
                 : Duration.ZERO;
         written.put(
                 service.name(),
-                new Written(cluster.id(), version, owner.rollouts().clock().nanos(), settling));
+                new Written(
+                        cluster.id(),
+                        version,
+                        HealthCheck.of(listener),
+                        owner.rollouts().clock().nanos(),
+                        settling));
     }
 
     private boolean isReady(String name) throws InterruptedException {
@@ -212,6 +219,10 @@ final class ProjectRollout {
     private boolean isServing(String name, Written service, ElasticSpec spec, Resources resources)
             throws InterruptedException {
         ElasticState state = ElasticState.of(resources.view(), service.id()).orElseThrow();
+        Optional<ElasticState.Refusal> undone = state.healthCheck().flatMap(HealthCheckState::undone);
+        if (undone.isPresent() && !HealthCheck.of(spec.listener()).equals(service.check())) {
+            throw failure(name, undone.get().message());
+        }
         boolean predecessor = PlacedVolume.attachedTo(
                         resources, spec.member().onWorker().orElseThrow())
                 .stream()

@@ -33,6 +33,7 @@ import java.util.Optional;
  * @param release the latest run of the release command
  * @param nextRun when a job's schedule is next due
  * @param progress the last progress of the running rollout
+ * @param healthCheck absent until an instance has passed an HTTP load balancer's check
  */
 @Copyable
 @StoredAt(ElasticState.PREFIX)
@@ -51,7 +52,8 @@ public record ElasticState(
         DrainState drains,
         Optional<JobRun> release,
         Optional<NextRun> nextRun,
-        Optional<Progress> progress)
+        Optional<Progress> progress,
+        Optional<HealthCheckState> healthCheck)
         implements ElasticStateBuilder.With {
 
     /** The prefix of all these rows. */
@@ -147,6 +149,7 @@ public record ElasticState(
                 Optional.empty(),
                 SpreadState.NONE,
                 DrainState.NONE,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());

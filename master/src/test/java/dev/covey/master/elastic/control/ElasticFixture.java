@@ -67,7 +67,7 @@ import java.util.stream.IntStream;
 
 /**
  * An elastic cluster with workers that do in no time what they are told, except for instances of the image "broken",
- * which never answer.
+ * which never answer. No instance passes a check of the path "/missing".
  */
 public final class ElasticFixture {
 
@@ -361,7 +361,11 @@ public final class ElasticFixture {
         for (var balancer : bench.resources().list(ElasticKinds.LOAD_BALANCER)) {
             if (!lost.contains(balancer.spec().node())) {
                 Map<String, Health> members = new HashMap<>();
-                balancer.spec().members().forEach(m -> members.put(m.instance(), health(m.instance(), m.leaving())));
+                boolean missing = balancer.spec().listener().healthPath().equals("/missing");
+                balancer.spec()
+                        .members()
+                        .forEach(m ->
+                                members.put(m.instance(), missing ? Health.DOWN : health(m.instance(), m.leaving())));
                 put(new ObservedBalancer(
                                 balancer.spec().node(),
                                 balancer.spec().isIn(Phase.CLOSING) ? closingState : ReportedState.ACTIVE,
