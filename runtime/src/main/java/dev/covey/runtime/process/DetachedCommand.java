@@ -46,10 +46,28 @@ public final class DetachedCommand {
         boolean systemd =
                 Files.isDirectory(Path.of("/run/systemd/system")) && "root".equals(System.getProperty("user.name"));
         List<String> wrapped = new ArrayList<>(systemd && works(scope) ? scope : List.of());
-        // In the leader of a process group, as under ExternalProgram.run, setsid must fork (setsid(1)).
-        wrapped.addAll(List.of("setsid", "--wait"));
+        wrapped.addAll(newSession());
         wrapped.addAll(command);
         return wrapped;
+    }
+
+    /**
+     * In the leader of a process group, as under {@link ExternalProgram#run}, setsid must fork, and so has to be told
+     * to wait (setsid(1)). That of BusyBox has no such option. An elastic VPN worker in a small image has it, and
+     * starts only services.
+     */
+    private static List<String> newSession() {
+        return ExternalProgram.SETSID.filter(DetachedCommand::isBusyBox).isPresent()
+                ? List.of("setsid")
+                : List.of("setsid", "--wait");
+    }
+
+    private static boolean isBusyBox(String program) {
+        try {
+            return Files.isSameFile(Path.of(program), Path.of("/bin/busybox"));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /**

@@ -31,7 +31,7 @@ public final class ExternalProgram {
     private static final int PIPE_BYTES = 4096;
 
     /** Makes a program the leader of a new process group, and keeps its process id. Only Linux has it. */
-    private static final Optional<String> SETSID = Stream.of("/usr/bin/setsid", "/bin/setsid")
+    static final Optional<String> SETSID = Stream.of("/usr/bin/setsid", "/bin/setsid")
             .filter(path -> Files.isExecutable(Path.of(path)))
             .findFirst();
 
