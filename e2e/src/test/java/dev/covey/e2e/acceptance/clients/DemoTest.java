@@ -161,7 +161,12 @@ final class DemoTest {
                 .hasSize(6)
                 .allMatch(user -> user.path("usedBytes").asLong(0) > 0);
         String link = facts.path("console").asString();
-        String session = "curl -sS -b '' '%s' " + link.replaceFirst("\\?.*", "v1/session");
+        // The page gives the browser the token that must accompany the cookie.
+        String session = """
+        jar=$(mktemp); trap 'rm $jar' EXIT
+        token=$(curl -sS -c $jar '%s' | sed -n "s/.*'covey.csrf', '\\([^']*\\)'.*/\\1/p")
+        curl -sS -b $jar -H "Covey-Csrf: $token"\s\
+        """ + link.replaceFirst("\\?.*", "v1/session");
         assertThat(shell(session.formatted(link))).contains("\"admin\":\"admin\"");
         assertThat(shell(session.formatted(link + "x"))).contains("\"status\":401");
     }
