@@ -35,7 +35,10 @@ import org.junit.jupiter.api.Test;
 @Tag("acceptance")
 @Tag("long")
 final class TableColumnsTest {
-    /** Each command, and after a bar the columns that are rightly empty in this cluster. */
+    /**
+     * Each command. An at sign chooses a later table by its first heading. After a bar are the columns that are rightly
+     * empty in this cluster.
+     */
     private static final String COMMANDS = """
             admin list
             token list
@@ -45,6 +48,16 @@ final class TableColumnsTest {
             backup instance list
             cert list
             cluster list
+            service list
+            job list
+            project list | WHY
+            project show wiki | WHY
+            project show wiki @ VOLUME | REPLICA
+            project history wiki | WHY
+            project backups wiki
+            node top
+            node top @ CLIENT
+            user addresses
             cluster history shop | CHANGES
             cluster runs shop
             cluster simulate shop --load 0:1.5 --load 20:6
@@ -124,8 +137,10 @@ final class TableColumnsTest {
                 faults.clear();
                 open.removeIf(line -> {
                     List<String> parts = List.of(line.split(" \\| ", -1));
-                    String output = machines.tried(one, parts.getFirst());
-                    PrintedTable table = PrintedTable.in(output);
+                    List<String> command = List.of(parts.getFirst().split(" @ ", -1));
+                    String output = machines.tried(one, command.getFirst());
+                    int start = command.size() == 1 ? 0 : output.indexOf("\n" + command.getLast()) + 1;
+                    PrintedTable table = PrintedTable.in(output.substring(start));
                     seen.add(table.headings());
                     List<String> empty = new ArrayList<>(table.emptyColumns());
                     empty.removeAll(List.of(parts.getLast().split(", ", -1)));
@@ -178,6 +193,7 @@ final class TableColumnsTest {
         user.start(TestMachines.program("sing-box", "COVEY_SING_BOX"));
         VpnTestCluster.until("a user downloads", () -> user.downloads(10));
         three.tried(Duration.ofSeconds(20), "curl -m 2 10.77.0.1:7");
+        three.start("stranger", "bash -c 'for _ in {1..90}; do exec 3<>/dev/tcp/10.77.0.1/443; sleep 2; done'");
         return one;
     }
 

@@ -47,6 +47,24 @@ covey cluster run shop -- sh -c 'exit 0'
 covey backup repository add local --to /root/guests --on one --passphrase-file passphrase
 covey backup instance save blog
 covey backup repository schedule local --every 6h
+covey job create report --image web --flavor small --cron '30 2 * * *' -- true
+covey job run report
+
+mkdir wiki
+cat >wiki/compose.yaml <<END
+services:
+  web:
+    image: web
+    command: httpd -f -p 80 -h /bin
+    mem_limit: 64m
+    ports: ["8001:80"]
+    volumes: ["pages:/data"]
+volumes:
+  pages:
+END
+(cd wiki && covey project deploy)
+covey project backup wiki
+covey token create wiki --project wiki
 
 echo first | covey config put notes/motd.txt -
 covey config rule set notes --suffix .txt --check true --on-change 'echo done' --nodes one
