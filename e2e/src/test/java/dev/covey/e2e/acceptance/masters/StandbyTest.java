@@ -117,7 +117,8 @@ public final class StandbyTest {
             machines.covey(one, "route create meanwhile");
             until("it writes nothing", () -> machines.exit(far, "route create not") == 6);
             far.plug();
-            until("it catches up", () -> machines.covey(far, "route list").contains("meanwhile"));
+            // A list proves nothing, because the observer may get it from the master.
+            until("it catches up", this::isUpToDate);
         }
 
         void theObserverTakesOverWhenTheMasterIsLost() {
