@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The steps that the demo offers. Each ends with a complete cluster, so they work in any order and repeatedly.
@@ -88,7 +89,12 @@ record DemoTour(
         String vpn = "  VPN:  %d of %d downloads failed, %d open connections were cut."
                 .formatted(counts.failedDownloads(), counts.downloads(), counts.cutConnections());
         String shop = "%n  Site: %d of %d requests failed.".formatted(counts.failedRequests(), counts.requests());
-        output.done(Json.tree(counts).put("step", step.title()), site.isPresent() ? vpn + shop : vpn);
+        ObjectNode result = Json.tree(counts).put("step", step.title());
+        if (counts.failedRequests() > 0) {
+            result.put("lastFailure", traffic.lastSiteFailure());
+            shop += " The last one: " + traffic.lastSiteFailure();
+        }
+        output.done(result, site.isPresent() ? vpn + shop : vpn);
     }
 
     /** A failure counts only after its time-out, so this also completes the counts. */

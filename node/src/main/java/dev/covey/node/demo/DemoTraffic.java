@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Counts what the demo's clients experience, and sets their pace. They use plain sockets, so that no library hides a
@@ -32,6 +34,7 @@ final class DemoTraffic {
 
     private Counts counts = new Counts(0, 0, 0, 0, 0);
     private volatile int factor = 1;
+    private volatile String lastSiteFailure = "";
 
     /** Finished downloads through the VPN and requests to the site, which include the failed ones. */
     record Counts(long downloads, long failedDownloads, long cutConnections, long requests, long failedRequests) {
@@ -63,15 +66,23 @@ final class DemoTraffic {
 
     /** Counts a download through the VPN, and returns whether it succeeded. */
     boolean download(String client, Exchange exchange) {
-        return attempt(client, exchange, new Counts(1, 0, 0, 0, 0), new Counts(1, 1, 0, 0, 0));
+        return attempt(client, exchange, new Counts(1, 0, 0, 0, 0), new Counts(1, 1, 0, 0, 0))
+                .isEmpty();
     }
 
     /** Counts a request to the site. */
     void visit(String client, Exchange exchange) {
-        boolean _ = attempt(client, exchange, new Counts(0, 0, 0, 1, 0), new Counts(0, 0, 0, 1, 1));
+        attempt(client, exchange, new Counts(0, 0, 0, 1, 0), new Counts(0, 0, 0, 1, 1))
+                .ifPresent(why -> lastSiteFailure = why);
     }
 
-    private boolean attempt(String client, Exchange exchange, Counts success, Counts failure) {
+    /** Returns what the latest failed request to the site got, such as its status line; empty if none has failed. */
+    String lastSiteFailure() {
+        return lastSiteFailure;
+    }
+
+    /** Returns why the exchange has failed, if it has. */
+    private Optional<String> attempt(String client, Exchange exchange, Counts success, Counts failure) {
         long begun = clock.nanos();
         synchronized (this) {
             unfinished.put(Thread.currentThread(), begun);
@@ -80,10 +91,13 @@ final class DemoTraffic {
             exchange.run();
             finish(success);
             served(client, begun);
-            return true;
+            return Optional.empty();
         } catch (IOException e) {
             finish(failure);
-            return false;
+            return Optional.of(Objects.requireNonNullElse(e.getMessage(), "The connection ended.")
+                    .lines()
+                    .findFirst()
+                    .orElse(""));
         }
     }
 
