@@ -186,18 +186,25 @@ final class ComposeService {
             case "healthcheck" -> readHealthCheck(value);
             case "deploy" -> readDeploy(value);
             case "restart" -> readRestart(value);
+            case "pull_policy" -> checkPullPolicy(value);
             default -> checkOther(key, value);
+        }
+    }
+
+    /** The name of an image that must not be pulled may be a stranger's in the registry. */
+    private void checkPullPolicy(ComposeValue policy) {
+        if (policy.text().matches("build|never")) {
+            policy.require(
+                    definition.get("build").isSet(),
+                    "needs 'build'. Without it, each deploy pulls the image from its registry.");
+        } else if (!policy.text().equals("always")) {
+            policy.warn("is ignored: each deploy pulls the image.");
         }
     }
 
     /** Accepts what asks for what Covey does anyway, warns of what is harmless, and refuses the rest. */
     private static void checkOther(String key, ComposeValue value) {
         switch (key) {
-            case "pull_policy" -> {
-                if (!value.text().matches("always|build|never")) {
-                    value.warn("is ignored: each deploy pulls the image.");
-                }
-            }
             case "security_opt" -> value.items().forEach(ComposeService::checkSecurityOption);
             case "privileged", "use_api_socket" -> {
                 if (value.isTrue()) {

@@ -146,6 +146,7 @@ final class ComposeProjectTest {
     void everyMistakeIsRefusedByNameAndLine() {
         List<String> lines = List.of(
                 "privileged: true",
+                "pull_policy: never",
                 "devices: [/dev/dri]",
                 "network_mode: host",
                 "volumes: ['/proc:/x']",
