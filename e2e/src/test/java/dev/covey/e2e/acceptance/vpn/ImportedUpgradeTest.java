@@ -55,9 +55,10 @@ final class ImportedUpgradeTest {
                 .toList();
         try (var client = new ShareLinkClient(hosts.phone(), cached)) {
             client.awaitWorking(cached);
+            // The certificate takes a moment to reach the listener.
             String before = Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
-                    .ignoreExceptionsInstanceOf(AssertionError.class)
+                    .ignoreExceptions()
                     .until(fresh::get, lines -> lines.lines().count() == cached.size());
             String core = server.run(CORE);
             List<RunningProcess> downloads = client.startEndlessDownloads();

@@ -119,10 +119,11 @@ final class PanelMoveTest {
         api.list("/v1/clusters/self/panels")
                 .path("items")
                 .forEach(panel -> api.delete(
-                        "/v1/clusters/self/panels/" + panel.path("id").asString()));
+                        "/v1/clusters/self/panels/" + panel.path("id").asString() + "?destroyData=true"));
         for (String kind : List.of("users", "inbounds", "routes")) {
             JsonNode result = api.post(
-                            "/v1/clusters/self/" + kind + ":bulk", Map.of("action", "delete", "filter", "name!=-"))
+                            "/v1/clusters/self/" + kind + ":bulk?destroyData=true",
+                            Map.of("action", "delete", "filter", "name!=-"))
                     .json();
             assertThat(result.path("failed").asInt()).as(result::toString).isZero();
         }
