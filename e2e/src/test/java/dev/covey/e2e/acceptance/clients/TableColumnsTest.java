@@ -53,7 +53,7 @@ final class TableColumnsTest {
             project list | WHY
             project show wiki | WHY
             project show wiki @ VOLUME | REPLICA
-            project history wiki | WHY
+            project history wiki | NOTE
             project backups wiki
             node top
             node top @ CLIENT

@@ -47,14 +47,16 @@ covey cluster run shop -- sh -c 'exit 0'
 covey backup repository add local --to /root/guests --on one --passphrase-file passphrase
 covey backup instance save blog
 covey backup repository schedule local --every 6h
-covey job create report --image web --flavor small --cron '30 2 * * *' -- true
+covey job create report --image web --flavor small --cron '30 2 * * *' -- sh -c 'exit 0'
 covey job run report
 
 mkdir wiki
+cp web.tar wiki
+printf 'FROM scratch\nADD web.tar /\n' >wiki/Dockerfile
 cat >wiki/compose.yaml <<END
 services:
   web:
-    image: web
+    build: .
     command: httpd -f -p 80 -h /bin
     mem_limit: 64m
     ports: ["8001:80"]
@@ -64,7 +66,7 @@ volumes:
 END
 (cd wiki && covey project deploy)
 covey project backup wiki
-covey token create wiki --project wiki
+covey token create wiki --role operator --project wiki
 
 echo first | covey config put notes/motd.txt -
 covey config rule set notes --suffix .txt --check true --on-change 'echo done' --nodes one
