@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param emptyColumns the headings of the columns that have a value in no row
  */
 public record PrintedTable(List<String> headings, List<String> emptyColumns) {
-    private static final Pattern HEADINGS = Pattern.compile("[A-Z][A-Z/ -]*  [A-Z][A-Z/ -]*");
+    private static final Pattern HEADINGS = Pattern.compile("[A-Z][A-Z/ -]*  [A-Z][A-Z0-9/ -]*");
     private static final Pattern HEADING = Pattern.compile("\\S+( \\S+)*");
 
     public static PrintedTable in(String output) {
