@@ -67,7 +67,8 @@ public final class ApiRequests {
             String unit = Objects.requireNonNullElse(matcher.group(2), "").toUpperCase(Locale.ROOT);
             BigDecimal step = BigDecimal.valueOf("i".equalsIgnoreCase(matcher.group(3)) ? 1024 : 1000);
             BigDecimal bytes = new BigDecimal(matcher.group(1)).multiply(step.pow(" KMGTP".indexOf(unit)));
-            if (bytes.compareTo(LARGEST_SIZE) <= 0) {
+            // Half a byte would become 0, which means no limit.
+            if (bytes.compareTo(LARGEST_SIZE) <= 0 && (bytes.signum() == 0 || bytes.compareTo(BigDecimal.ONE) >= 0)) {
                 return bytes.longValue();
             }
         }

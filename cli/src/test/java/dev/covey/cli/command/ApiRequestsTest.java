@@ -18,6 +18,7 @@ final class ApiRequestsTest {
     void humanReadableSizesAndTimesAreParsed() {
         assertThat(ApiRequests.size("10GB")).isEqualTo(10_000_000_000L);
         assertThat(ApiRequests.size("1.5t")).isEqualTo(1_500_000_000_000L);
+        assertThatThrownBy(() -> ApiRequests.size("0.5")).hasMessageContaining("such as 50GB");
         assertThat(ApiRequests.size("10G")).isEqualTo(ApiRequests.size("10 GB"));
         assertThat(ApiRequests.size("2GiB")).isEqualTo(2L << 30);
         assertThat(ApiRequests.size("500MiB")).isEqualTo(500L << 20);
