@@ -218,7 +218,7 @@ public final class VolumeMounts implements VolumeUser {
         }
         if (!new String(block, 0, 4, StandardCharsets.ISO_8859_1).equals("XFSB")) {
             throw new IOException(
-                    "A container can mount only a blank volume or one with XFS, but this one holds" + " other data.");
+                    "A container can mount only a blank volume or one with XFS, but this one holds other data.");
         }
         return new String(block, LABEL_OFFSET, UNFINISHED.length(), StandardCharsets.ISO_8859_1).equals(UNFINISHED);
     }
