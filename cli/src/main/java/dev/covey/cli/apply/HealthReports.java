@@ -40,13 +40,18 @@ public final class HealthReports {
                                 .equals(cluster.elastic().json().path(field).asString("")));
     }
 
-    /** Returns the failure of an update that was undone, or has left too few instances healthy. */
+    /**
+     * Returns the failure of an update that has left too few instances healthy, or was undone, as the first warning
+     * says.
+     */
     public static CliException failure(JsonNode update, Api.Cluster cluster) {
         return new CliException(
                 ExitCode.FAILED,
                 CellFormatter.text(
                         isUndone(update, cluster)
-                                ? String.join(" ", cluster.status().warnings())
+                                ? cluster.status().warnings().stream()
+                                        .findFirst()
+                                        .orElse("The health check has been changed again.")
                                 : cluster.status().why()));
     }
 }

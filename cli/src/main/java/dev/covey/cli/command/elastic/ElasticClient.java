@@ -72,14 +72,13 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
         String stable = noun.equals("cluster") ? path : ApiRequests.of(noun + "s", before.id());
         ApiReply answer = client.patch(stable, body);
         boolean started = Api.Operation.of(answer).hasAttempt();
-        // A new check may be meant for the instances of a new version.
-        if (!started && before.elastic().healthy() > 0 && HealthReports.setsCheck(body.json())) {
-            awaitChecks(stable, body, Api.Cluster.of(answer), clock);
+        Api.Cluster updated = Api.Cluster.of(started ? client.get(stable) : answer);
+        // A new check may be meant for the instances that a rollout brings.
+        boolean rolls = started && !updated.elastic().rolloutStatus().phase().equals("Deferred");
+        if (!rolls && before.elastic().healthy() > 0 && HealthReports.setsCheck(body.json())) {
+            awaitChecks(stable, body, updated, clock);
         }
-        options.output()
-                .done(
-                        answer,
-                        ClusterUpdateReport.of(noun, Api.Cluster.of(started ? client.get(stable) : answer), started));
+        options.output().done(answer, ClusterUpdateReport.of(noun, updated, started));
     }
 
     private void awaitChecks(String stable, Api.UpdateClusterRequest body, Api.Cluster updated, InstantSource clock) {

@@ -111,7 +111,12 @@ final class ElasticReconciler {
         this.versions = new VersionHistory(resources.view(), cluster.id());
         this.jobs = new JobScheduler(new JobRuns(cluster, resources, context.time()), context, builder);
         this.inPlace = new InPlaceUpdater(spec, before, all, resources);
-        this.healthChecks = new HealthCheckGuard(spec, before, context.time());
+        this.healthChecks = new HealthCheckGuard(
+                spec,
+                before,
+                () -> RolloutStatus.current(resources, cluster.id(), spec, before, context.time())
+                        .phase(),
+                context.time());
     }
 
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
@@ -170,8 +175,10 @@ final class ElasticReconciler {
         String message = "No instance passed the new health check, so the previous one is back." + why;
         builder.update(cluster, new ElasticClusterSpec(spec.withListener(working.applyTo(spec.listener()))));
         event(Severity.WARNING, "health_check_restored", "'%s': %s".formatted(cluster.name(), message));
-        return before.withHealthCheck(Optional.of(new HealthCheckState(
-                working, Optional.empty(), Optional.of(new ElasticState.Refusal(context.time(), message)))));
+        ClusterStatus status = before.status();
+        return before.withStatus(new ClusterStatus(status.state(), status.why(), List.of(message)))
+                .withHealthCheck(Optional.of(new HealthCheckState(
+                        working, Optional.empty(), Optional.of(new ElasticState.Refusal(context.time(), message)))));
     }
 
     /**
@@ -230,8 +237,8 @@ final class ElasticReconciler {
                 spec, sized.size(), wanted.number(), members, before.status().state(), resources);
         Optional<HealthCheckState> healthCheck = healthChecks.next(observed);
         List<String> warnings = Stream.of(
-                        RollbackNotice.warning(refusal, context.time()),
                         RollbackNotice.warning(healthCheck.flatMap(HealthCheckState::undone), context.time()),
+                        RollbackNotice.warning(refusal, context.time()),
                         spread.warning(),
                         new SiteDirectory(resources).warning(cluster))
                 .flatMap(Optional::stream)

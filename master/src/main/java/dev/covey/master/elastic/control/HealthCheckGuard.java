@@ -9,15 +9,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a new health check stays. It applies at once to the running instances, so a wrong path would take
  * them all out of service. The trial of a check that comes with a new version lasts until that version has worked or
- * was rolled back.
+ * was rolled back, unless the running instances stay.
  *
  * @param state before this pass
+ * @param rollout the phase of the latest rollout; asked only during a trial
  */
-record HealthCheckGuard(ElasticSpec spec, ElasticState state, Instant now) {
+record HealthCheckGuard(ElasticSpec spec, ElasticState state, Supplier<RolloutPhase> rollout, Instant now) {
+
+    /** A check that is replaced during its trial has passed, if an instance is still healthy after this time. */
+    private static final Duration FIRST_REPORTS = Duration.ofSeconds(5);
 
     /** Load balancers get a new check and report on it well within this time, plus the check's own times. */
     private static final Duration REPORTS_WITHIN = Duration.ofSeconds(15);
@@ -25,7 +30,7 @@ record HealthCheckGuard(ElasticSpec spec, ElasticState state, Instant now) {
     /** Returns the check to go back to, if no instance passes the one on trial. */
     Optional<HealthCheck> toRestore(List<ElasticMember> members) {
         return next(members)
-                .filter(checks -> checks.trial().isPresent() && state.hasProven(spec.version()) && !anyHealthy(members))
+                .filter(checks -> checks.trial().isPresent() && !anyHealthy(members) && instancesStay())
                 .map(HealthCheckState::passed);
     }
 
@@ -42,9 +47,16 @@ record HealthCheckGuard(ElasticSpec spec, ElasticState state, Instant now) {
         if (state.healthCheck().isEmpty()) {
             return passing.filter(_ -> anyHealthy(members));
         }
-        HealthCheckState before = state.healthCheck().get();
+        HealthCheckState before = state.healthCheck()
+                .get()
+                .trial()
+                .filter(replaced -> !replaced.check().equals(wanted)
+                        && state.healthy() > 0
+                        && now.isAfter(replaced.since().plus(FIRST_REPORTS)))
+                .map(replaced -> HealthCheckState.passing(replaced.check()))
+                .orElse(state.healthCheck().get());
         if (before.passed().equals(wanted)) {
-            return before.trial().isPresent() ? passing : state.healthCheck();
+            return before.trial().isPresent() ? passing : Optional.of(before);
         }
         if (before.trial().isEmpty() && state.healthy() == 0) {
             // The old check fails too, and the new one may be the repair.
@@ -60,7 +72,12 @@ record HealthCheckGuard(ElasticSpec spec, ElasticState state, Instant now) {
         Duration length = REPORTS_WITHIN
                 .plusSeconds(spec.listener().backend().healthIntervalSeconds())
                 .plusSeconds(spec.listener().backend().healthTimeoutSeconds());
-        return state.hasProven(spec.version()) && now.isAfter(trial.since().plus(length));
+        return now.isAfter(trial.since().plus(length)) && instancesStay();
+    }
+
+    /** Returns whether no rollout is about to bring the instances for which the check may be meant. */
+    private boolean instancesStay() {
+        return state.hasProven(spec.version()) || rollout.get() == RolloutPhase.DEFERRED;
     }
 
     private static boolean anyHealthy(List<ElasticMember> members) {

@@ -69,4 +69,21 @@ final class HealthCheckGuardTest {
 
         assertThat(web.pass(10).wanted().listener().healthPath()).isEqualTo("/ready");
     }
+
+    @Test
+    void aLazyUpdateDoesNotPutOffTheUndoing() {
+        web.patch("{'healthPath': '/missing', 'environment': {'A': '1'}, 'rollout': {'mode': 'lazy'}}");
+
+        assertThat(web.pass(5).wanted().listener().healthPath()).isEqualTo("/health");
+        assertThat(web.state().healthy()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'healthPath': '/ready'}", "{'healthPath': '/ready', 'image': 'two'}"})
+    void theCheckThatIsRestoredMayBeOnlySecondsOld(String change) {
+        web.patch(change);
+        web.pass(10).patch("{'healthPath': '/missing'}");
+
+        assertThat(web.pass(10).wanted().listener().healthPath()).isEqualTo("/ready");
+    }
 }
