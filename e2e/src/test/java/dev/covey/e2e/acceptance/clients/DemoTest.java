@@ -163,10 +163,10 @@ final class DemoTest {
         String link = facts.path("console").asString();
         // The page gives the browser the token that must accompany the cookie.
         String session = """
-        jar=$(mktemp); trap 'rm $jar' EXIT
-        token=$(curl -sS -c $jar '%s' | sed -n "s/.*'covey.csrf', '\\([^']*\\)'.*/\\1/p")
-        curl -sS -b $jar -H "Covey-Csrf: $token"\s\
-        """ + link.replaceFirst("\\?.*", "v1/session");
+                jar=$(mktemp); trap 'rm $jar' EXIT
+                token=$(curl -sS -c $jar '%s' | sed -n "s/.*'covey.csrf', '\\([^']*\\)'.*/\\1/p")
+                curl -sS -b $jar -H "Covey-Csrf: $token" SESSION
+                """.replace("SESSION", link.replaceFirst("\\?.*", "v1/session"));
         assertThat(shell(session.formatted(link))).contains("\"admin\":\"admin\"");
         assertThat(shell(session.formatted(link + "x"))).contains("\"status\":401");
     }
