@@ -14,8 +14,9 @@ import tools.jackson.databind.JsonNode;
  * work. So no lock outlives an import that was killed.
  *
  * @param first whether no import of the panel has finished yet
+ * @param contested whether another import had begun, and had not finished
  */
-record ImportClaim(String panel, String id, boolean first) {
+record ImportClaim(String panel, String id, boolean first, boolean contested) {
     static final String LABEL = "panel-import";
     private static final String FIRST = "first-";
 
@@ -25,7 +26,9 @@ record ImportClaim(String panel, String id, boolean first) {
                 panel,
                 IdGenerator.secure().id(),
                 existing.map(old -> ImportClient.label(old, LABEL).startsWith(FIRST))
-                        .orElse(true));
+                        .orElse(true),
+                existing.filter(old -> !ImportClient.label(old, LABEL).isEmpty())
+                        .isPresent());
     }
 
     /** Returns the value of the label. */

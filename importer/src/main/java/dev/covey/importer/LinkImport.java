@@ -89,8 +89,17 @@ final class LinkImport {
                         .ifPresent(key -> body.put("certificate", certificate).put("privateKey", key)));
         if (old.isPresent()) {
             client.update(ImportClient.path("panels", options.name()), body);
-            return urls;
+        } else {
+            create(software, body, urls, inbounds);
         }
+        if (claim.first()) {
+            keepTitle(links.title());
+            keepSupportUrl(links.supportUrl());
+        }
+        return urls;
+    }
+
+    private void create(SourcePanel software, ObjectNode body, List<String> urls, InboundImport inbounds) {
         if (!body.has("certificate") && urls.stream().anyMatch(url -> url.startsWith("https:"))) {
             notes.add(
                     ImportNote.changed(
@@ -109,9 +118,6 @@ final class LinkImport {
                 body.put("name", options.name())
                         .put("software", EnumNames.of(software))
                         .put("enabled", false));
-        keepTitle(links.title());
-        keepSupportUrl(links.supportUrl());
-        return urls;
     }
 
     private static boolean isMaster(JsonNode node) {

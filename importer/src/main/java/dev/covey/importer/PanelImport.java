@@ -1,6 +1,8 @@
 package dev.covey.importer;
 
 import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.importer.panel.ImportNote;
 import dev.covey.importer.panel.PanelData;
 import dev.covey.importer.panel.PanelFiles;
@@ -23,6 +25,8 @@ import java.util.stream.Stream;
 
 /** Imports one panel into a cluster, or plans that. Blocks; for one thread. */
 public record PanelImport(SourcePanel software, PanelFiles files, ImportOptions options) {
+    private static final int MAX_ATTEMPTS = 3;
+
     /**
      * Writes the panel, its routes, inbounds, resellers and users, and switches it on last.
      *
@@ -47,9 +51,26 @@ public record PanelImport(SourcePanel software, PanelFiles files, ImportOptions 
     ImportReport run(ApiClient api, PanelData data, Function<String, List<String>> resolver) {
         List<String> names = data.inbounds().stream().map(PanelInbound::name).toList();
         options.inbounds().forEach(name -> FieldChecks.that(names.contains(name), "inbound", "one of " + names, name));
-        var unclaimed = new ImportClient(api, options.plan());
-        var links = new LinkImport(unclaimed, options, data);
-        ImportClient client = unclaimed.holding(links.claim());
+        // The import that this one takes over from may have one last write on its way. A new attempt sees that write.
+        for (int attempt = 1; ; attempt++) {
+            boolean last = options.plan() || attempt == MAX_ATTEMPTS;
+            var links = new LinkImport(new ImportClient(api, options.plan()), options, data);
+            try {
+                ImportReport report = attempt(api, links, data, resolver);
+                if (last || !links.claim().contested() || !report.hasRefusals()) {
+                    return report;
+                }
+            } catch (CliException e) {
+                if (last || e.exit() != ExitCode.CONFLICT || e.problem().isEmpty()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private ImportReport attempt(
+            ApiClient api, LinkImport links, PanelData data, Function<String, List<String>> resolver) {
+        ImportClient client = new ImportClient(api, options.plan()).holding(links.claim());
         var inbounds = new InboundImport(client, options, data.inbounds(), resolver);
         var routes = new RouteImport(client, options.name(), data.installation());
         var users = new UserTransfer(client, options.name());

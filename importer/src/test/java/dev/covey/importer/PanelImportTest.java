@@ -23,7 +23,12 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +102,28 @@ final class PanelImportTest {
         assertThatThrownBy(
                         () -> interrupted.create(SELF + "/routes", Json.object().put("name", "after")))
                 .hasMessageContaining("takes over");
+    }
+
+    @RepeatedTest(5)
+    void ofTwoImportsThatStartTogetherOneFinishes() throws InterruptedException {
+        var options = new ImportOptions(
+                "old", List.of(), List.of(), List.of(cluster.linkOrigin + "/sub"), Optional.empty(), false);
+        int users = cluster.plan(MARZBAN, MARZBAN.database()).users().size();
+        Callable<ImportReport> run = () -> cluster.run(MARZBAN, MARZBAN.database(), options);
+
+        List<Future<ImportReport>> results;
+        try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+            results = threads.invokeAll(List.of(run, run));
+        }
+
+        assertThat(results)
+                .anyMatch(result -> result.state() == Future.State.SUCCESS
+                        && !result.resultNow().hasRefusals());
+        assertThat(results)
+                .filteredOn(result -> result.state() == Future.State.FAILED)
+                .allSatisfy(result -> assertThat(result.exceptionNow()).hasMessageContaining("takes over"));
+        assertThat(cluster.fixture.store.view().ids(VpnKinds.USER)).hasSize(users);
+        assertThat(cluster.get("panels", "old").path("enabled").asBoolean()).isTrue();
     }
 
     @Test
