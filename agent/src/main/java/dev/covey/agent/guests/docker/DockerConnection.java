@@ -65,7 +65,10 @@ final class DockerConnection {
         try {
             return call.run(this);
         } catch (IOException | RuntimeException e) {
-            throw new InstanceException("Failed %s: %s.".formatted(what, e.getMessage()), e);
+            throw new InstanceException(
+                    "Failed %s: %s."
+                            .formatted(what, String.valueOf(e.getMessage()).replaceFirst("\\.$", "")),
+                    e);
         }
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /** Reads, sizes and syncs raw disks, whether they are files or block devices. */
 public final class DiskFiles {
@@ -17,6 +18,9 @@ public final class DiskFiles {
     public static final int BLOCK_BYTES = 256 << 10;
 
     static final byte[] ZEROS = new byte[BLOCK_BYTES];
+
+    private static final int HEAD_BLOCKS = (64 << 20) / BLOCK_BYTES;
+    private static final int TAIL_BLOCKS = (4 << 20) / BLOCK_BYTES;
 
     private DiskFiles() {}
 
@@ -44,6 +48,29 @@ public final class DiskFiles {
     static long dataBytes(Path disk) throws IOException {
         try (DiskReader reader = new DiskReader(disk)) {
             return (long) reader.dataBlocks().cardinality() * BLOCK_BYTES;
+        }
+    }
+
+    /**
+     * Returns whether a disk holds only zeros. It reads up to 64 MiB outside holes from the start, and the last 4 MiB.
+     * That finds any data in a sparse file, and on a block device the signature of any file system, pool or RAID.
+     */
+    static boolean isBlank(Path disk) throws IOException {
+        long blocks = Math.ceilDiv(size(disk), BLOCK_BYTES);
+        try (DiskReader reader = new DiskReader(disk)) {
+            LongStream.Builder probes = LongStream.builder();
+            long index = -1;
+            for (int i = 0; i < HEAD_BLOCKS && index < blocks; i++) {
+                index = Math.min(blocks, reader.nextData((index + 1) * BLOCK_BYTES) / BLOCK_BYTES);
+                probes.add(index);
+            }
+            LongStream.range(Math.max(0, blocks - TAIL_BLOCKS), blocks).forEach(probes);
+            for (long probe : probes.build().toArray()) {
+                if (!Arrays.equals(reader.read(probe), ZEROS)) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 

@@ -181,7 +181,9 @@ public final class VolumeMounts implements VolumeUser {
     /** The root directory is open to all, because many images do not run as root. */
     private void format(VolumeItem volume, String label) throws IOException {
         Path prototype = Files.writeString(Path.of(mountPoint(volume) + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
+        Path marker = store.records(volume.getCopy()).formatting();
         try {
+            SecretFile.write(marker, "");
             programs.output(
                     "mkfs.xfs",
                     "-qfK",
@@ -190,6 +192,7 @@ public final class VolumeMounts implements VolumeUser {
                     "-p",
                     prototype.toString(),
                     store.pathToOverwrite(volume).toString());
+            DurableFiles.delete(marker);
         } finally {
             Files.delete(prototype);
         }
@@ -213,7 +216,10 @@ public final class VolumeMounts implements VolumeUser {
         try (FileChannel channel = FileChannel.open(store.path(volume))) {
             DiskFiles.read(channel, 0, block);
         }
-        if (Arrays.equals(block, DiskFiles.ZEROS)) {
+        // An interrupted mkfs.xfs leaves zeros at the start, but so do Btrfs, ZFS and RAID.
+        if (Arrays.equals(block, DiskFiles.ZEROS)
+                && (Files.exists(store.records(volume.getCopy()).formatting())
+                        || DiskFiles.isBlank(store.path(volume)))) {
             return true;
         }
         if (!new String(block, 0, 4, StandardCharsets.ISO_8859_1).equals("XFSB")) {

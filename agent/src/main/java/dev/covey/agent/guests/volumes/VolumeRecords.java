@@ -146,6 +146,11 @@ record VolumeRecords(Path directory) {
         SecretFile.delete(directory.resolve("snapshot"));
     }
 
+    /** Returns a file that exists from the start of a format until its success. */
+    Path formatting() {
+        return directory.resolve("formatting");
+    }
+
     /** Returns the file of the copy's {@link ChangeTracker}. */
     Path version() {
         return directory.resolve("version");

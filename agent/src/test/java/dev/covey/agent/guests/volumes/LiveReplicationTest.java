@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -210,5 +211,23 @@ final class LiveReplicationTest extends ReplicationFixture {
         run("rm b/filler; sync -f b");
         replicate();
         assertThat(inCopies("b/data/$v", "cat moment")).containsExactly("2", "2");
+    }
+
+    /** Btrfs, ZFS and members of a RAID begin with zeros. */
+    @ParameterizedTest
+    @CsvSource({"1", "600", "1199"})
+    void aDiskThatBeginsWithZerosIsFormattedOnlyAfterAnInterruptedFormat(int dataBlock) throws IOException {
+        stopGuest();
+        VolumeItem volume = volumes().getFirst();
+        VolumeMounts mounts = new VolumeMounts(a, PROGRAMS, tasks);
+        run("truncate -s 0 %1$s; truncate -s 300M %1$s; echo data | dd of=%1$s bs=256K seek=%2$d conv=notrunc"
+                .formatted(a.path(volume), dataBlock));
+
+        assertThatThrownBy(() -> mounts.whileMounted(List.of(volume), () -> {}))
+                .hasMessageContaining("holds other data");
+
+        Files.createFile(a.records(volume.getCopy()).formatting());
+        mounts.whileMounted(List.of(volume), () -> {});
+        assertThat(a.records(volume.getCopy()).formatting()).doesNotExist();
     }
 }
