@@ -4,6 +4,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.process.TimeLimit;
 import dev.covey.runtime.task.TaskRunner;
@@ -87,8 +88,8 @@ final class SupervisedService implements SystemService {
     @Override
     public void resume() {
         try {
-            // setsid lets it survive a logout.
-            ExternalProgram.of("setsid", "-f", script().toString())
+            // A session of its own lets it survive a logout.
+            ExternalProgram.of(DetachedCommand.inBackground(List.of(script().toString())))
                     .inputFrom(Path.of("/dev/null"))
                     .outputTo(Redirect.DISCARD)
                     .run(TimeLimit.of(Duration.ofMinutes(1)));

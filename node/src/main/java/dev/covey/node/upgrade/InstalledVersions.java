@@ -110,10 +110,11 @@ record InstalledVersions(Path running) {
     void unpack(Path file, String digest, String version) throws IOException {
         requireSpace(prefix());
         try (InputStream script = Objects.requireNonNull(InstalledVersions.class.getResourceAsStream("unpack.sh"))) {
-            // Nodes that share a machine take turns.
+            // Nodes that share a machine take turns. BusyBox's flock has no --close.
             UpgradePrograms.run(
-                    "flock",
-                    "--close",
+                    "sh",
+                    "-c",
+                    "exec 9<\"$0\" && flock 9 && \"$@\" 9<&-; exit",
                     prefix(),
                     "sh",
                     "-c",

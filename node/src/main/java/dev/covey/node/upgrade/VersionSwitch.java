@@ -7,6 +7,7 @@ import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.health.NodeHealth;
 import dev.covey.node.program.InstallDirectory;
 import dev.covey.node.service.SystemService;
+import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -55,7 +56,7 @@ record VersionSwitch(DataDirectory directory, Clock clock, Consumer<Path> servic
         List<String> command = new ArrayList<>(
                 Files.isDirectory(Path.of("/run/systemd/system"))
                         ? List.of("systemd-run", "--quiet", "--collect", "--description=Covey upgrade")
-                        : List.of("setsid", "--fork"));
+                        : DetachedCommand.inBackground(List.of()));
         command.addAll(List.of(
                 InstallDirectory.find().toRealPath().resolve("bin/covey").toString(),
                 "upgrade",

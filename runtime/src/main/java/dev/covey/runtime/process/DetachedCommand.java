@@ -57,9 +57,21 @@ public final class DetachedCommand {
      * starts only services.
      */
     private static List<String> newSession() {
+        return setsid("--wait");
+    }
+
+    /**
+     * Returns a command that starts another in a session of its own, and ends at once. Start it with
+     * {@link ExternalProgram#run}: BusyBox's setsid forks only in the leader of a process group.
+     */
+    public static List<String> inBackground(List<String> command) {
+        return Stream.concat(setsid("--fork").stream(), command.stream()).toList();
+    }
+
+    private static List<String> setsid(String option) {
         return ExternalProgram.SETSID.filter(DetachedCommand::isBusyBox).isPresent()
                 ? List.of("setsid")
-                : List.of("setsid", "--wait");
+                : List.of("setsid", option);
     }
 
     private static boolean isBusyBox(String program) {

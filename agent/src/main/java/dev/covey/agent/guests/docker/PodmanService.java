@@ -149,8 +149,6 @@ final class PodmanService {
                     .toList();
         }
         // Forking takes it out of the agent's process tree, which a supervisor may end as a whole.
-        return DetachedCommand.of(
-                "podman",
-                Stream.concat(Stream.of("setsid", "-f"), service.stream()).toList());
+        return DetachedCommand.of("podman", DetachedCommand.inBackground(service));
     }
 }
