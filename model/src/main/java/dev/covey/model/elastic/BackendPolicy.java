@@ -50,6 +50,12 @@ public record BackendPolicy(
     }
 
     public BackendPolicy {
+        checkHostAndStatus(healthHost, healthStatus);
+        FieldChecks.range("healthIntervalSeconds", healthIntervalSeconds, 1, 300);
+        FieldChecks.range("healthTimeoutSeconds", healthTimeoutSeconds, 1, 60);
+    }
+
+    static void checkHostAndStatus(String healthHost, String healthStatus) {
         FieldChecks.that(
                 healthHost.matches("([A-Za-z0-9][A-Za-z0-9._-]{0,252}(:[0-9]{1,5})?)?"),
                 "healthHost",
@@ -61,8 +67,6 @@ public record BackendPolicy(
                 "healthStatus",
                 "up to ten statuses or ranges from 200 to 599, such as 200-399,401",
                 healthStatus);
-        FieldChecks.range("healthIntervalSeconds", healthIntervalSeconds, 1, 300);
-        FieldChecks.range("healthTimeoutSeconds", healthTimeoutSeconds, 1, 60);
     }
 
     /** Returns a copy whose checks send this host, unless one is set. */

@@ -328,11 +328,7 @@ public record ElasticSpec(
             FieldChecks.range("port", port, 0, 65535);
             FieldChecks.range("instancePort", instancePort, 0, 65535);
             instancePort = instancePort == 0 || port == 0 ? port : instancePort;
-            FieldChecks.that(
-                    healthPath.isEmpty() || healthPath.matches("/[!-~&&[^\"'\\\\#]]{0,254}"),
-                    "healthPath",
-                    "a path such as /health",
-                    healthPath);
+            HealthCheck.checkPath(healthPath);
             FieldChecks.require(
                     healthPath.isEmpty() || protocol == Protocol.HTTP,
                     "healthPath",
@@ -352,6 +348,11 @@ public record ElasticSpec(
         /** Returns how long the connections of a leaving instance or load balancer may take to end. */
         public Duration drainTimeout() {
             return Duration.ofSeconds(drainSeconds);
+        }
+
+        /** Returns whether there are load balancers, and they speak HTTP. */
+        public boolean servesHttp() {
+            return port != 0 && protocol == Protocol.HTTP;
         }
 
         /** Returns the ports that a cluster with this listener shares. */

@@ -6,6 +6,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.Claimant;
 import dev.covey.model.claims.SharedPorts;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  * @param predecessor IP address of a draining worker that finishes its connections to the floating address; empty for
  *     none
  * @param holdsRequests whether requests wait while its only member is down
+ * @param earlierChecks the checks of the members that do not have the listener's
  */
 @Copyable
 public record LoadBalancerSpec(
@@ -44,7 +46,8 @@ public record LoadBalancerSpec(
         Site site,
         Optional<BalancerDrain> drain,
         String predecessor,
-        @Setting(byDefault = "false") boolean holdsRequests)
+        @Setting(byDefault = "false") boolean holdsRequests,
+        @SinceLevel(2) @Setting(byDefault = "[]") List<EarlierCheck> earlierChecks)
         implements ResourceSpec, Claimant, LoadBalancerSpecBuilder.With {
 
     /**
@@ -57,6 +60,17 @@ public record LoadBalancerSpec(
     public record Member(String instance, HostPort at, boolean leaving) {
         public Member {
             FieldChecks.id("instance", instance);
+        }
+    }
+
+    /**
+     * The health check that the members of an earlier version keep.
+     *
+     * @param instances their ids, in order
+     */
+    public record EarlierCheck(HealthCheck check, List<String> instances) {
+        public EarlierCheck {
+            instances = List.copyOf(instances);
         }
     }
 
@@ -95,6 +109,7 @@ public record LoadBalancerSpec(
         FieldChecks.id("node", node);
         members = List.copyOf(members);
         domains = List.copyOf(domains);
+        earlierChecks = List.copyOf(earlierChecks);
     }
 
     /** One that is in service and shares no port. */
@@ -105,7 +120,7 @@ public record LoadBalancerSpec(
             List<Member> members,
             List<ServedDomain> domains,
             String account) {
-        this(cluster, node, spec, members, domains, account, Site.NONE, Optional.empty(), "", false);
+        this(cluster, node, spec, members, domains, account, Site.NONE, Optional.empty(), "", false, List.of());
     }
 
     /** Whether it shares a port with other sites. */

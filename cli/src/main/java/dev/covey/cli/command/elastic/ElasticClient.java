@@ -73,9 +73,10 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
         ApiReply answer = client.patch(stable, body);
         boolean started = Api.Operation.of(answer).hasAttempt();
         Api.Cluster updated = Api.Cluster.of(started ? client.get(stable) : answer);
-        // A new check may be meant for the instances that a rollout brings.
-        boolean rolls = started && !updated.elastic().rolloutStatus().phase().equals("Deferred");
-        if (!rolls && before.elastic().healthy() > 0 && HealthReports.setsCheck(body.json())) {
+        // A check that comes with a new version applies only to that version's instances.
+        if (updated.elastic().version() == before.elastic().version()
+                && before.elastic().healthy() > 0
+                && HealthReports.setsCheck(body.json())) {
             awaitChecks(stable, body, updated, clock);
         }
         options.output().done(answer, ClusterUpdateReport.of(noun, updated, started));

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class DeployTest {
     private static final Duration BOUND = Duration.ofMinutes(3);
     private static final String SHOP = "localhost:5000/shop:latest";
-    private static final String SERVE = "trap exit TERM; echo %s $WORD >/www/index.html; httpd -f -p 80 -h /www & wait";
+    /** Each image answers a health path of its own. */
+    private static final String SERVE =
+            "trap exit TERM; echo %1$s $WORD >/www/index.html; echo >/www/%1$s; httpd -f -p 80 -h /www & wait";
+
     private static final String CRASH = "echo no such table; exit 3";
 
     private static final String WITH_DATA = "COPY --chown=33:33 start /www/files/theme\nVOLUME /www/db";
@@ -98,10 +101,10 @@ final class DeployTest {
     @Order(2)
     void aFileRepairsItAndChangesNothingTheSecondTime() {
         push(SERVE.formatted("one"));
-        assertThat(apply(SHOP, "a")).contains("1 updated").endsWith("exit 0\n");
+        assertThat(apply(SHOP, "a", "/one")).contains("1 updated").endsWith("exit 0\n");
         assertThat(page(8000)).isEqualTo("one a");
         startClient(8000, 20, "%{http_code}", "codes");
-        assertThat(apply(SHOP, "a"))
+        assertThat(apply(SHOP, "a", "/one"))
                 .contains("; 0 KiB of it were new", "1 unchanged")
                 .endsWith("exit 0\n");
     }
@@ -110,7 +113,7 @@ final class DeployTest {
     @Order(3)
     void aNewImageUnderTheSameTagIsDeployedWithOnlyItsNewLayer() {
         push(SERVE.formatted("two"));
-        assertThat(apply(SHOP, "a"))
+        assertThat(apply(SHOP, "a", "/two"))
                 .containsPattern("; [1-9][0-9]? KiB of it were new")
                 .contains("1 updated")
                 .endsWith("exit 0\n");
@@ -122,9 +125,13 @@ final class DeployTest {
     @Test
     @Order(4)
     void aMissingTagAndABadImageFailAndChangeNothing() {
-        assertThat(apply("localhost:5000/shop:none", "b")).contains("shop:none").endsWith("exit 1\n");
+        assertThat(apply("localhost:5000/shop:none", "b", "/two"))
+                .contains("shop:none")
+                .endsWith("exit 1\n");
         push(CRASH);
-        assertThat(apply(SHOP, "b")).contains("| no such table", "rolled back").endsWith("exit 1\n");
+        assertThat(apply(SHOP, "b", "/three"))
+                .contains("| no such table", "rolled back")
+                .endsWith("exit 1\n");
         assertThat(page(8000)).isEqualTo("two a");
     }
 
@@ -315,11 +322,11 @@ final class DeployTest {
                 """.formatted(script, SHOP, instructions));
     }
 
-    private String apply(String image, String word) {
+    private String apply(String image, String word, String healthPath) {
         write("""
                 {kind: cluster, name: shop, image: "%s", memoryBytes: 64MiB, port: 8000, instancePort: 80,
-                 maxSize: 1, healthPath: /, rollout: {minReady: 1}, environment: {WORD: %s}}
-                """.formatted(image, word));
+                 maxSize: 1, healthPath: %s, rollout: {minReady: 1}, environment: {WORD: %s}}
+                """.formatted(image, healthPath, word));
         return covey("apply -f /root/shop.yaml");
     }
 

@@ -7,6 +7,7 @@ import dev.covey.model.elastic.ElasticSpec.ListenerSpec;
 import dev.covey.model.elastic.LoadBalancerSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.BackendItem;
+import dev.covey.wire.v1.EarlierCheckItem;
 import java.util.Comparator;
 
 /** Translates a cluster's {@link BackendPolicy} for its load balancers. */
@@ -46,12 +47,24 @@ public final class BackendItems {
                 .setHttp2(policy.http2())
                 .setCompression(policy.compression())
                 .setAccessLog(policy.accessLog())
+                .addAllEarlierChecks(balancer.earlierChecks().stream()
+                        .map(BackendItems::item)
+                        .toList())
                 .setProxyProtocol(
                         switch (policy.proxyProtocol()) {
                             case OFF -> 0;
                             case V1 -> 1;
                             case V2 -> 2;
                         })
+                .build();
+    }
+
+    private static EarlierCheckItem item(LoadBalancerSpec.EarlierCheck earlier) {
+        return EarlierCheckItem.newBuilder()
+                .setPath(earlier.check().healthPath())
+                .setHost(earlier.check().healthHost())
+                .setStatus(earlier.check().healthStatus())
+                .addAllInstances(earlier.instances())
                 .build();
     }
 }

@@ -14,6 +14,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ElasticSpec.ListenerSpec.Protocol;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.json.Json;
@@ -105,6 +106,13 @@ public record RollBackElasticCluster(
             patch.put("port", target.port());
         } else if (current.listener().port() == 0 || target.instancePort() == 0) {
             patch.remove("instancePort");
+        }
+        if (current.listener().protocol() == Protocol.HTTP
+                && patch.path("port").asInt(current.listener().port()) != 0) {
+            target.healthCheck()
+                    .ifPresent(check -> patch.put("healthPath", check.healthPath())
+                            .put("healthHost", check.healthHost())
+                            .put("healthStatus", check.healthStatus()));
         }
         patch.putObject(RolloutOverride.FIELD).put("mode", "rolling");
         return patch;

@@ -4,6 +4,7 @@ import dev.covey.model.Copyable;
 import dev.covey.model.Setting;
 import dev.covey.model.StoredAt;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.HealthCheck;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.SecretBinding;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  * @param member the template without its secrets, whose old values must not outlive their use (decision 53)
  * @param secrets the ids of its secrets, by variable or path
  * @param port the last port of its load balancers; 0 for none
+ * @param healthCheck the last one of its load balancers that was not on trial; absent in rows of release 0.1.0
  * @param changes what differs from the last version that was healthy, such as "image"
  * @param rollbackTo the version that it repeats, if a user has rolled back
  * @param healthy whether all instances have had this version and been healthy
@@ -32,6 +34,7 @@ public record ClusterVersion(
         Map<String, String> secrets,
         @Setting(byDefault = "0") int port,
         int instancePort,
+        Optional<HealthCheck> healthCheck,
         List<String> changes,
         Optional<Integer> rollbackTo,
         boolean healthy,
@@ -65,6 +68,7 @@ public record ClusterVersion(
                 setting.secrets().stream().collect(Collectors.toMap(SecretBinding::target, SecretBinding::secret)),
                 spec.listener().port(),
                 spec.listener().instancePort(),
+                Optional.of(HealthCheck.of(spec.listener())),
                 changes,
                 spec.rollbackTo(),
                 false,

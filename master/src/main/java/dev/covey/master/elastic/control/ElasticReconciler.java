@@ -3,7 +3,6 @@ package dev.covey.master.elastic.control;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.elastic.autoscaler.Autoscaler;
 import dev.covey.master.elastic.autoscaler.LoadSample;
-import dev.covey.master.elastic.balancers.BackendItems;
 import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.balancers.FailedChecks;
 import dev.covey.master.elastic.balancers.SiteDirectory;
@@ -13,7 +12,6 @@ import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Version;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.groups.HealthCheckState;
-import dev.covey.master.guests.groups.HealthCheckState.HealthCheck;
 import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.SpreadState;
 import dev.covey.master.guests.networks.IpAddressAllocator;
@@ -32,6 +30,7 @@ import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.HealthCheck;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.elastic.WorkloadShape;
@@ -83,7 +82,6 @@ final class ElasticReconciler {
     private final VersionHistory versions;
     private final JobScheduler jobs;
     private final InPlaceUpdater inPlace;
-    private final HealthCheckGuard healthChecks;
 
     ElasticReconciler(
             Resource<ClusterSpec, ClusterStatus> cluster,
@@ -111,12 +109,6 @@ final class ElasticReconciler {
         this.versions = new VersionHistory(resources.view(), cluster.id());
         this.jobs = new JobScheduler(new JobRuns(cluster, resources, context.time()), context, builder);
         this.inPlace = new InPlaceUpdater(spec, before, all, resources);
-        this.healthChecks = new HealthCheckGuard(
-                spec,
-                before,
-                () -> RolloutStatus.current(resources, cluster.id(), spec, before, context.time())
-                        .phase(),
-                context.time());
     }
 
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
@@ -157,17 +149,18 @@ final class ElasticReconciler {
             failure = failure.map(cause -> new ClusterVersion.Failure(
                     cause.message() + " " + ClusterVersion.NOT_ROLLED_BACK, cause.instance(), cause.node()));
         }
-        Optional<HealthCheck> working = healthChecks.toRestore(members);
+        HealthCheckGuard guard = new HealthCheckGuard(spec, before, members, context.time());
+        Optional<HealthCheck> working = guard.toRestore();
         if (working.isPresent()) {
-            return save(restore(working.get(), members), failure);
+            return save(restore(working.get(), guard.checked()), failure);
         }
         return save(converge(observedMembers, members, release.notice(), most), failure);
     }
 
     /** Undoes a change of the health check. The next pass gives the load balancers the restored one. */
-    private ElasticState restore(HealthCheck working, List<ElasticMember> members) {
-        String why = members.stream()
-                .map(member -> FailedChecks.why(resources, resources.require(GuestKinds.INSTANCE, member.id())))
+    private ElasticState restore(HealthCheck working, Stream<ElasticMember> failing) {
+        String why = failing.map(
+                        member -> FailedChecks.why(resources, resources.require(GuestKinds.INSTANCE, member.id())))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .map(" "::concat)
@@ -178,7 +171,10 @@ final class ElasticReconciler {
         ClusterStatus status = before.status();
         return before.withStatus(new ClusterStatus(status.state(), status.why(), List.of(message)))
                 .withHealthCheck(Optional.of(new HealthCheckState(
-                        working, Optional.empty(), Optional.of(new ElasticState.Refusal(context.time(), message)))));
+                        spec.version(),
+                        working,
+                        Optional.empty(),
+                        Optional.of(new ElasticState.Refusal(context.time(), message)))));
     }
 
     /**
@@ -229,13 +225,10 @@ final class ElasticReconciler {
         outOfService.addAll(drains.state().suspended().keySet());
         boolean reached = !(spec.shape() instanceof WorkloadShape.Application)
                 || new LoadBalancerPlanner(cluster, resources, all, context, builder)
-                        .reconcile(
-                                BackendItems.withHealthHost(resources, cluster.id(), spec.listener()),
-                                outOfService,
-                                removed);
+                        .reconcile(spec, outOfService, removed);
         ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(
                 spec, sized.size(), wanted.number(), members, before.status().state(), resources);
-        Optional<HealthCheckState> healthCheck = healthChecks.next(observed);
+        Optional<HealthCheckState> healthCheck = new HealthCheckGuard(spec, before, observed, context.time()).next();
         List<String> warnings = Stream.of(
                         RollbackNotice.warning(healthCheck.flatMap(HealthCheckState::undone), context.time()),
                         RollbackNotice.warning(refusal, context.time()),
@@ -322,7 +315,8 @@ final class ElasticReconciler {
     /** Makes the last proven version the wanted one. The next pass replaces the failed instances. */
     private ElasticState rollBack(String message) {
         Version proven = before.proven().orElseThrow();
-        ElasticSpec restored = spec.rolledBack(proven.number(), proven.member()).withListener(listenerOf(proven));
+        ElasticSpec restored = spec.rolledBack(proven.number(), proven.member())
+                .withListener(versions.withCheckOf(proven.number(), listenerOf(proven)));
         builder.update(cluster, new ElasticClusterSpec(restored));
         event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
         return before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message));
@@ -365,7 +359,10 @@ final class ElasticReconciler {
         ElasticState after =
                 planned.withProgress(RolloutFacts.read(resources, cluster.id(), spec, planned, spec.version())
                         .progress(context.time()));
-        versions.record(spec, before.proven(), after, failure, context.time(), builder);
+        Set<Integer> running = all.members().stream()
+                .flatMap(member -> member.spec().owner().flatMap(InstanceSpec.Owner::memberVersion).stream())
+                .collect(Collectors.toSet());
+        versions.record(spec, before.proven(), running, after, failure, context.time(), builder);
         Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
         if (row.isEmpty() || !after.equals(before)) {
             builder.expect(

@@ -1,9 +1,11 @@
 package dev.covey.master.elastic.control;
 
+import dev.covey.master.elastic.balancers.BackendItems;
 import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.balancers.BalancerReplicas;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.elastic.control.ElasticController.OwnedResources;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
@@ -11,7 +13,9 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ElasticSpec.ListenerSpec;
+import dev.covey.model.elastic.HealthCheck;
 import dev.covey.model.elastic.LoadBalancerSpec;
+import dev.covey.model.elastic.LoadBalancerSpec.EarlierCheck;
 import dev.covey.model.elastic.LoadBalancerSpec.Member;
 import dev.covey.model.elastic.LoadBalancerSpec.ServedDomain;
 import dev.covey.model.elastic.WorkloadShape;
@@ -23,9 +27,12 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Plans the changes that keep a cluster's load balancers in line with its instances. */
 record LoadBalancerPlanner(
@@ -41,8 +48,9 @@ record LoadBalancerPlanner(
      * @param leaving ids of draining instances
      * @param gone ids of instances being deleted
      */
-    boolean reconcile(ListenerSpec spec, Set<String> leaving, Set<String> gone) {
-        if (spec.port() == 0) {
+    boolean reconcile(ElasticSpec spec, Set<String> leaving, Set<String> gone) {
+        ListenerSpec listener = BackendItems.withHealthHost(resources, cluster.id(), spec.listener());
+        if (listener.port() == 0) {
             if (new BalancerDrainer(resources, situation.time()).closeAll(all.balancers(), builder)) {
                 all.balancers().forEach(builder::delete);
             }
@@ -53,13 +61,40 @@ record LoadBalancerPlanner(
         List<ServedDomain> served = SiteDirectory.served(domains);
         String account = sites.account(domains);
         LoadBalancerSpec.Site site = sites.site(cluster, !domains.isEmpty());
+        List<EarlierCheck> earlierChecks = earlierChecks(spec, HealthCheck.of(listener), gone);
         Function<String, LoadBalancerSpec> on = node -> new LoadBalancerSpec(
-                        cluster.id(), node, spec, members(node, leaving, gone), served, account)
+                        cluster.id(), node, listener, members(node, leaving, gone), served, account)
                 .withSite(site)
-                .withHoldsRequests(
-                        ElasticSpec.of(cluster.spec()).orElseThrow().shape() instanceof WorkloadShape.StatefulService);
+                .withEarlierChecks(earlierChecks)
+                .withHoldsRequests(spec.shape() instanceof WorkloadShape.StatefulService);
         return new BalancerReplicas(resources, situation, builder)
                 .reconcile(cluster.id(), cluster.name(), all.balancers(), on);
+    }
+
+    /** An instance is checked as its own version demands. The agents of release 0.1.0 cannot do that. */
+    private List<EarlierCheck> earlierChecks(ElasticSpec spec, HealthCheck current, Set<String> gone) {
+        if (!FeatureLevel.isKnownToReach(resources.view(), 2)) {
+            return List.of();
+        }
+        Map<Integer, List<String>> byVersion = all.members().stream()
+                .filter(member -> !gone.contains(member.id()))
+                .sorted(Comparator.comparing(Resource::id))
+                .collect(Collectors.groupingBy(
+                        member -> member.spec()
+                                .owner()
+                                .flatMap(InstanceSpec.Owner::memberVersion)
+                                .orElseThrow(),
+                        TreeMap::new,
+                        Collectors.mapping(Resource::id, Collectors.toList())));
+        VersionHistory versions = new VersionHistory(resources.view(), cluster.id());
+        return byVersion.entrySet().stream()
+                .filter(version -> version.getKey() != spec.version())
+                .map(version -> new EarlierCheck(
+                        HealthCheck.of(BackendItems.withHealthHost(
+                                resources, cluster.id(), versions.withCheckOf(version.getKey(), spec.listener()))),
+                        version.getValue()))
+                .filter(earlier -> !earlier.check().equals(current))
+                .toList();
     }
 
     /** Returns the instances at the addresses that the balancer on a node reaches them at. */

@@ -1,7 +1,9 @@
 package dev.covey.master.elastic.control;
 
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.HealthCheckState;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.HealthCheck;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -40,14 +43,24 @@ public record VersionHistory(StoreView view, String cluster) {
         return view.get(row(number)).map(VersionHistory::read);
     }
 
+    /** Returns a listener with the health check of a version, if that is known. */
+    ElasticSpec.ListenerSpec withCheckOf(int number, ElasticSpec.ListenerSpec listener) {
+        return find(number)
+                .flatMap(ClusterVersion::healthCheck)
+                .map(check -> check.applyTo(listener))
+                .orElse(listener);
+    }
+
     /**
      * Records the current version and its outcome so far, and drops the oldest versions.
      *
      * @param previous the last healthy version before this pass. A job's new version is healthy in its first pass
+     * @param running the versions that have instances. They are kept, because those need their health checks
      */
     void record(
             ElasticSpec spec,
             Optional<ElasticState.Version> previous,
+            Set<Integer> running,
             ElasticState state,
             Optional<ClusterVersion.Failure> failure,
             Instant now,
@@ -58,6 +71,9 @@ public record VersionHistory(StoreView view, String cluster) {
         boolean healthy = state.hasProven(spec.version());
         ClusterVersion next = known.withHealthy(healthy)
                 .withPort(spec.listener().port())
+                .withHealthCheck(Optional.of(state.healthCheckOf(spec.version())
+                        .map(HealthCheckState::passed)
+                        .orElse(HealthCheck.of(spec.listener()))))
                 .withFailure(known.failure().or(() -> failure).filter(_ -> !healthy));
         if (!stored.equals(Optional.of(next))) {
             String row = row(next.number());
@@ -66,6 +82,7 @@ public record VersionHistory(StoreView view, String cluster) {
             list().stream()
                     .filter(other -> other.healthy() == healthy && other.number() != next.number())
                     .skip((healthy ? KEPT_HEALTHY : KEPT_OTHERS) - 1)
+                    .filter(old -> !running.contains(old.number()))
                     .forEach(old -> builder.delete(row(old.number())));
         }
     }

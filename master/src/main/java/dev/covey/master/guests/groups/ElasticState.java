@@ -33,7 +33,7 @@ import java.util.Optional;
  * @param release the latest run of the release command
  * @param nextRun when a job's schedule is next due
  * @param progress the last progress of the running rollout
- * @param healthCheck absent until an instance has passed an HTTP load balancer's check
+ * @param healthCheck absent until an instance of the current version has passed an HTTP load balancer's check
  */
 @Copyable
 @StoredAt(ElasticState.PREFIX)
@@ -207,6 +207,11 @@ public record ElasticState(
     /** Returns whether all instances had this version when they last were all healthy. */
     public boolean hasProven(int version) {
         return proven.filter(each -> each.number() == version).isPresent();
+    }
+
+    /** Returns what is known about the health check of a version. */
+    public Optional<HealthCheckState> healthCheckOf(int version) {
+        return healthCheck.filter(known -> known.version() == version);
     }
 
     /** Returns the run of the release command that failed for this version. */

@@ -35,6 +35,7 @@ import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ElasticSpec.ListenerSpec;
+import dev.covey.model.elastic.LoadBalancerSpec;
 import dev.covey.model.elastic.RolloutPolicy;
 import dev.covey.model.elastic.ScalingPolicy;
 import dev.covey.model.guests.FlavorSpec;
@@ -67,7 +68,8 @@ import java.util.stream.IntStream;
 
 /**
  * An elastic cluster with workers that do in no time what they are told, except for instances of the image "broken",
- * which never answer. No instance passes a check of the path "/missing".
+ * which never answer. No instance passes a check of the path "/missing", and only those of one image pass
+ * "/only/IMAGE".
  */
 public final class ElasticFixture {
 
@@ -361,11 +363,12 @@ public final class ElasticFixture {
         for (var balancer : bench.resources().list(ElasticKinds.LOAD_BALANCER)) {
             if (!lost.contains(balancer.spec().node())) {
                 Map<String, Health> members = new HashMap<>();
-                boolean missing = balancer.spec().listener().healthPath().equals("/missing");
-                balancer.spec()
-                        .members()
-                        .forEach(m ->
-                                members.put(m.instance(), missing ? Health.DOWN : health(m.instance(), m.leaving())));
+                for (var member : balancer.spec().members()) {
+                    String id = member.instance();
+                    members.put(
+                            id,
+                            passes(id, healthPath(balancer.spec(), id)) ? health(id, member.leaving()) : Health.DOWN);
+                }
                 put(new ObservedBalancer(
                                 balancer.spec().node(),
                                 balancer.spec().isIn(Phase.CLOSING) ? closingState : ReportedState.ACTIVE,
@@ -383,6 +386,22 @@ public final class ElasticFixture {
             }
         }
         bench.settle();
+    }
+
+    private static String healthPath(LoadBalancerSpec balancer, String instance) {
+        return balancer.earlierChecks().stream()
+                .filter(earlier -> earlier.instances().contains(instance))
+                .map(earlier -> earlier.check().healthPath())
+                .findFirst()
+                .orElse(balancer.listener().healthPath());
+    }
+
+    private boolean passes(String instance, String path) {
+        String image = bench.resources()
+                .get(GuestKinds.INSTANCE, instance)
+                .map(each -> each.spec().image())
+                .orElse("");
+        return !path.equals("/missing") && (!path.startsWith("/only/") || path.equals("/only/" + image));
     }
 
     private Map<String, String> failedChecks(Map<String, Health> members) {

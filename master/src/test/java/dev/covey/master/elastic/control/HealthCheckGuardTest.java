@@ -26,8 +26,7 @@ final class HealthCheckGuardTest {
     @ValueSource(
             strings = {
                 "{'healthPath': '/missing'}",
-                "{'healthPath': '/missing', 'healthHost': 'a.example.org', 'healthStatus': '204'}",
-                "{'healthPath': '/missing', 'image': 'two'}"
+                "{'healthPath': '/missing', 'healthHost': 'a.example.org', 'healthStatus': '204'}"
             })
     void aCheckThatNoInstancePassesIsUndoneAlsoAfterAChangeOfMaster(String change) {
         ElasticSpec before = web.wanted();
@@ -68,14 +67,6 @@ final class HealthCheckGuardTest {
         web.pass(5).patch("{'healthPath': '/ready'}");
 
         assertThat(web.pass(10).wanted().listener().healthPath()).isEqualTo("/ready");
-    }
-
-    @Test
-    void aLazyUpdateDoesNotPutOffTheUndoing() {
-        web.patch("{'healthPath': '/missing', 'environment': {'A': '1'}, 'rollout': {'mode': 'lazy'}}");
-
-        assertThat(web.pass(5).wanted().listener().healthPath()).isEqualTo("/health");
-        assertThat(web.state().healthy()).isEqualTo(1);
     }
 
     @ParameterizedTest

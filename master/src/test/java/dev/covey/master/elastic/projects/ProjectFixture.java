@@ -217,6 +217,7 @@ final class ProjectFixture implements AutoCloseable {
                 Map.of(),
                 0,
                 0,
+                Optional.empty(),
                 List.of(),
                 Optional.empty(),
                 true,

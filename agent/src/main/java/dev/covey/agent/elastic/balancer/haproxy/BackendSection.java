@@ -1,12 +1,16 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
+import dev.covey.model.FieldChecks;
 import dev.covey.model.elastic.BackendPolicy;
 import dev.covey.model.elastic.BackendPolicy.ProxyProtocol;
 import dev.covey.model.elastic.DomainSpec;
+import dev.covey.model.elastic.HealthCheck;
 import dev.covey.wire.v1.BackendItem;
 import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.EarlierCheckItem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Generates the backend section of one load balancer: how HAProxy checks the members and connects to them. */
@@ -42,10 +46,14 @@ final class BackendSection {
 
     private final BalancerItem balancer;
     private final BackendPolicy policy;
+    private final HealthCheck check;
+    private final List<EarlierCheckItem> earlierChecks;
 
     BackendSection(BalancerItem balancer) {
         this.balancer = balancer;
         this.policy = policy(balancer.getBackend()).orHealthHost(FALLBACK_HOST);
+        this.check = new HealthCheck(balancer.getHealthPath(), policy.healthHost(), policy.healthStatus());
+        this.earlierChecks = balancer.getBackend().getEarlierChecksList();
     }
 
     /**
@@ -57,18 +65,77 @@ final class BackendSection {
         List<String> rules = new ArrayList<>();
         // Not leastconn: members that refuse connections have the fewest, so all retries would go to them.
         rules.add("balance roundrobin");
-        rules.add("timeout check " + policy.healthTimeoutSeconds() + "s");
+        rules.add(checkTimeout());
         rules.addAll(balancer.getHttp() ? http(name) : tcp());
         if (balancer.getBackend().getHoldsRequests()) {
             rules.addAll(HoldRules.lines(name, balancer.getHttp()));
         }
         rules.add("default-server " + serverOptions());
-        members.forEach(
-                each -> rules.add("server %s %s weight %s".formatted(each.name(), each.address(), each.weight())));
+        members.forEach(each -> rules.add("server %s %s weight %s%s"
+                .formatted(
+                        each.name(),
+                        each.address(),
+                        each.weight(),
+                        checker(name, each.name())
+                                .map(" no-check track "::concat)
+                                .orElse(""))));
         List<String> lines = new ArrayList<>(List.of("backend " + name));
         lines.addAll(BackendTimeouts.lines(balancer));
         rules.forEach(rule -> lines.add("    " + rule));
+        for (int i = 0; i < earlierChecks.size(); i++) {
+            lines.add("backend " + checkBackend(name, i));
+            checkerRules(earlierChecks.get(i), members).forEach(rule -> lines.add("    " + rule));
+        }
         return lines;
+    }
+
+    /**
+     * A backend has only one check. So an earlier check gets a backend without traffic, whose servers the members
+     * track. HAProxy cannot track a server that is added at run time. So each member has one from the start, which gets
+     * its address when the member is added.
+     */
+    private List<String> checkerRules(EarlierCheckItem earlier, List<HaproxyRuntimeApi.Server> members) {
+        List<String> rules = new ArrayList<>(List.of(checkTimeout(), "default-server " + serverOptions()));
+        rules.addAll(checkRules(check(earlier)));
+        for (String instance : earlier.getInstancesList()) {
+            FieldChecks.id("instance", instance);
+            String address = members.stream()
+                    .filter(member -> member.name().equals(instance))
+                    .map(HaproxyRuntimeApi.Server::address)
+                    .findFirst()
+                    .orElse("127.0.0.1:1 disabled");
+            rules.add("server %s %s".formatted(instance, address));
+        }
+        return rules;
+    }
+
+    /** Returns the server that runs the check of a member with an earlier check, as {@code BACKEND/SERVER}. */
+    Optional<String> checker(String backend, String instance) {
+        return earlierCheckOf(instance)
+                .map(earlier -> checkBackend(backend, earlierChecks.indexOf(earlier)) + "/" + instance);
+    }
+
+    private static String checkBackend(String backend, int index) {
+        return backend + ".check" + index;
+    }
+
+    private Optional<EarlierCheckItem> earlierCheckOf(String instance) {
+        return earlierChecks.stream()
+                .filter(earlier -> earlier.getInstancesList().contains(instance))
+                .findFirst();
+    }
+
+    private String checkTimeout() {
+        return "timeout check " + policy.healthTimeoutSeconds() + "s";
+    }
+
+    /** Returns the options of a server that is added at run time, and has a {@link #checker}. */
+    String trackingOptions(String checker) {
+        return "track " + checker + httpOptions();
+    }
+
+    private String httpOptions() {
+        return POOL + (policy.http2() ? " proto h2" : "");
     }
 
     /**
@@ -79,7 +146,7 @@ final class BackendSection {
         String check = "check inter %ds fastinter 250ms downinter %s fall 2 rise 1"
                 .formatted(policy.healthIntervalSeconds(), balancer.getBackend().getHoldsRequests() ? "250ms" : "1s");
         if (balancer.getHttp()) {
-            return check + POOL + (policy.http2() ? " proto h2" : "");
+            return check + httpOptions();
         }
         return switch (policy.proxyProtocol()) {
             case OFF -> check;
@@ -93,14 +160,12 @@ final class BackendSection {
         if (server.lastCheck().isEmpty()) {
             return "";
         }
-        return balancer.getHealthPath().isEmpty()
+        HealthCheck its =
+                earlierCheckOf(server.name()).map(BackendSection::check).orElse(check);
+        return its.healthPath().isEmpty()
                 ? server.lastCheck()
                 : "GET %s with Host %s got '%s', not %s"
-                        .formatted(
-                                balancer.getHealthPath(),
-                                policy.healthHost(),
-                                server.lastCheck(),
-                                policy.healthStatus());
+                        .formatted(its.healthPath(), its.healthHost(), server.lastCheck(), its.healthStatus());
     }
 
     /**
@@ -115,15 +180,24 @@ final class BackendSection {
         }
         rules.addAll(RetryRules.lines(name, balancer.getBackend().getHoldsRequests()));
         rules.addAll(StickySessions.lines(balancer));
-        if (!balancer.getHealthPath().isEmpty()) {
-            rules.add("option httpchk");
-            rules.add("http-check send meth GET uri %s ver HTTP/1.1 hdr Host %s"
-                    .formatted(balancer.getHealthPath(), policy.healthHost()));
-            rules.add("http-check expect status " + policy.healthStatus());
-        } else if (policy.http2()) {
-            rules.addAll(HTTP2_CHECK);
-        }
+        rules.addAll(checkRules(check));
         return rules;
+    }
+
+    private List<String> checkRules(HealthCheck wanted) {
+        if (wanted.healthPath().isEmpty()) {
+            return policy.http2() ? HTTP2_CHECK : List.of();
+        }
+        return List.of(
+                "option httpchk",
+                "http-check send meth GET uri %s ver HTTP/1.1 hdr Host %s"
+                        .formatted(wanted.healthPath(), wanted.healthHost()),
+                "http-check expect status " + wanted.healthStatus());
+    }
+
+    private static HealthCheck check(EarlierCheckItem item) {
+        return new HealthCheck(
+                item.getPath(), item.getHost().isEmpty() ? FALLBACK_HOST : item.getHost(), item.getStatus());
     }
 
     private static String redirect(String host, String target) {

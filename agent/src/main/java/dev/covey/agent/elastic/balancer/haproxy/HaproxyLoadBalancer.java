@@ -204,7 +204,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         Optional<String> address = resolve(member);
         if (server == null) {
             if (address.isPresent()) {
-                add(member.getInstance(), address.get(), weight, new BackendSection(balancer).serverOptions());
+                add(member.getInstance(), address.get(), weight, new BackendSection(balancer));
             }
         } else if (server.status().startsWith("MAINT")
                 || !address.orElse(server.address()).equals(server.address())) {
@@ -242,16 +242,23 @@ final class HaproxyLoadBalancer implements AutoCloseable {
      * HAProxy before 3.1 takes a new server for healthy, so it has no weight until it is marked down. The commands are
      * one line, so that an agent that is killed sends all or none.
      */
-    private void add(String instance, String address, int weight, String options) throws IOException {
+    private void add(String instance, String address, int weight, BackendSection section) throws IOException {
         String server = backend + "/" + instance;
-        commands++;
-        String answer = api.execute(String.join(
-                ";",
-                "add server %s %s weight 0 %s".formatted(server, address, options),
-                "enable health " + server,
+        Optional<String> checker = section.checker(backend, instance);
+        String options = checker.map(section::trackingOptions).orElse(section.serverOptions());
+        String checked = checker.orElse(server);
+        List<String> steps =
+                new ArrayList<>(List.of("add server %s %s weight 0 %s".formatted(server, address, options)));
+        checker.ifPresent(name -> steps.addAll(List.of(
+                "set server %s addr %s".formatted(name, address.replaceFirst("^\\[?(.*?)]?:([0-9]+)$", "$1 port $2")),
+                "enable server " + name)));
+        steps.addAll(List.of(
+                "enable health " + checked,
                 "enable server " + server,
-                "set server " + server + " health down",
+                "set server " + checked + " health down",
                 "set weight " + server + " " + weight));
+        commands++;
+        String answer = api.execute(String.join(";", steps));
         LOG.debug("add {}: {}", instance, answer);
     }
 

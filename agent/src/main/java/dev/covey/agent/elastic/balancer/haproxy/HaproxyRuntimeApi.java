@@ -141,10 +141,16 @@ record HaproxyRuntimeApi(Path socket) {
         List<String> names = lines.isEmpty()
                 ? List.of()
                 : Arrays.asList(lines.getFirst().replaceFirst("^# ", "").split(",", -1));
-        for (String line : lines.subList(Math.min(1, lines.size()), lines.size())) {
-            List<String> cells = cells(line);
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        lines.stream()
+                .skip(1)
+                .map(HaproxyRuntimeApi::cells)
+                .filter(cells -> cells.size() == names.size())
+                .forEach(cells -> rows.put(cells.getFirst() + "/" + cells.get(names.indexOf("svname")), cells));
+        for (List<String> cells : rows.values()) {
             // Servers on Unix sockets connect the frontends of one process.
-            if (cells.size() == names.size() && cells.get(names.indexOf("addr")).contains(":")) {
+            if (cells.get(names.indexOf("addr")).contains(":")) {
+                List<String> checked = rows.getOrDefault(cells.get(names.indexOf("tracked")), cells);
                 Map<String, Server> servers = backends.computeIfAbsent(cells.getFirst(), _ -> new LinkedHashMap<>());
                 String name = cells.get(names.indexOf("svname"));
                 servers.put(
@@ -156,8 +162,8 @@ record HaproxyRuntimeApi(Path socket) {
                                 address(cells.get(names.indexOf("addr"))),
                                 Integer.parseInt("0" + cells.get(names.indexOf("scur"))),
                                 Long.parseLong("0" + cells.get(names.indexOf("stot"))),
-                                lastCheck(names, cells),
-                                isUnreachable(names, cells)));
+                                lastCheck(names, checked),
+                                isUnreachable(names, checked)));
             }
         }
         return backends;

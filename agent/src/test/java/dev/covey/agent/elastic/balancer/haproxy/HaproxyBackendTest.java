@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.covey.runtime.net.FreePorts;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.EarlierCheckItem;
 import dev.covey.wire.v1.MemberStatus;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,6 +38,8 @@ final class HaproxyBackendTest {
 
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final String OK = "HTTP/1.1 200";
+    private static final String UNAUTHORIZED =
+            "GET /health with Host shop.example.org got '401 Unauthorized', not 200-399";
 
     private final List<ScriptedMember> members = new ArrayList<>();
     private final BalancerItem.Builder balancer =
@@ -257,10 +260,42 @@ final class HaproxyBackendTest {
         balancer.setHealthPath("/health");
         awaitFailure("GET /health with Host localhost got '400 Bad, unknown host', not 200-399");
         balancer.getBackendBuilder().setHealthHost("shop.example.org");
-        awaitFailure("GET /health with Host shop.example.org got '401 Unauthorized', not 200-399");
+        awaitFailure(UNAUTHORIZED);
         balancer.getBackendBuilder().setHealthStatus("200,401");
         awaitMembers();
         assertThat(heads()).anyMatch(head -> head.startsWith("GET /health HTTP/1.1\n"));
+    }
+
+    @Test
+    void membersOfAnEarlierVersionKeepTheirCheck() throws Exception {
+        awaitMembers();
+        var earlier = EarlierCheckItem.newBuilder()
+                .setStatus("200-399")
+                .addInstances("one")
+                .addInstances("two");
+        balancer.setHealthPath("/health").getBackendBuilder().addEarlierChecks(earlier);
+
+        until(() -> !serve().get(2).getFailedCheck().isEmpty());
+        assertThat(serve()).extracting(MemberStatus::getUp).containsExactly(true, true, false);
+        assertThat(members.getFirst().heads).noneMatch(head -> head.contains("/health"));
+        assertThat(request("GET /", "")).startsWith(OK);
+
+        balancer.getBackendBuilder()
+                .setHealthStatus("400")
+                .setEarlierChecks(0, earlier.setPath("/health").setHost("shop.example.org"));
+        await().atMost(BOUND)
+                .untilAsserted(() -> assertThat(serve())
+                        .extracting(MemberStatus::getFailedCheck)
+                        .containsExactly(UNAUTHORIZED, UNAUTHORIZED, ""));
+
+        // The members that are down are not in the next configuration, so they are added at run time.
+        balancer.getBackendBuilder().setEarlierChecks(0, earlier.setStatus("401"));
+        awaitMembers();
+        balancer.getMembersBuilder(0).setLeaving(true);
+        until(() -> serve().getFirst().getIdle());
+        members.get(1).close();
+        until(() -> serve().get(1).getFailedCheck().contains("refused"));
+        assertThat(member(request("GET /", ""))).isEqualTo("three");
     }
 
     @Test
