@@ -35,6 +35,8 @@ final class MembershipSteps {
         LabHost worker = step.target();
         String volume = SingletonWorkload.VOLUME;
         OperationSteps.drain(cluster, worker);
+        // The removal is refused until the masters know that the load balancers have stopped.
+        cluster.coveySlowly("node drain " + worker.name());
         cluster.await(
                 worker.name() + " holds the replica",
                 () -> assertThat(cluster.api("volumes/" + volume)
