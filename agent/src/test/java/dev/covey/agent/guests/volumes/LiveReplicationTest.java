@@ -65,7 +65,7 @@ final class LiveReplicationTest extends ReplicationFixture {
 
     @AfterEach
     void unmount() throws IOException {
-        run("umount --lazy data log copy a b || :");
+        run("umount --lazy data log a b || :");
     }
 
     private boolean replicate() throws IOException {
@@ -77,10 +77,20 @@ final class LiveReplicationTest extends ReplicationFixture {
                 .formatted(moment));
     }
 
-    /** Checks the file systems of two disks, and runs a script in each. */
+    /**
+     * Checks the file systems of two disks, and runs a script in each. They are mounted in a namespace of their own.
+     * Otherwise a namespace that another test creates could inherit a mount, which would leave its log unclean.
+     */
     private List<String> inCopies(String disk, String script) throws IOException {
-        return run("for v in data log; do cp %s copy.img; mount -o loop,nouuid copy.img copy; (cd copy; %s); umount copy; xfs_repair -n copy.img >/dev/null 2>&1; rm copy.img; done"
-                        .formatted(disk, script))
+        String check = """
+                cd $0
+                for v in data log; do
+                    cp %s copy.img; mount -o loop,nouuid copy.img copy; (cd copy; %s); umount copy
+                    xfs_repair -n copy.img >repair.log 2>&1 || { cat repair.log; exit 1; }
+                    rm copy.img
+                done
+                """.formatted(disk, script);
+        return PROGRAMS.output("unshare", "--mount", "sh", "-ec", check, directory.toString())
                 .lines()
                 .toList();
     }
