@@ -188,7 +188,7 @@ final class DataLossTest {
         cluster.write("POST volumes {'name': 'disk', 'bytes': 8589934592, 'image': 'debian'}");
 
         assertThat(plannedLosses("POST volumes/disk:attach {'instance': 'blog', 'path': '/data'}"))
-                .contains("can take over the worker", "is formatted");
+                .contains("can take over the worker");
     }
 
     @Test

@@ -78,7 +78,7 @@ public final class VolumeAttachments {
                 .flatMap(mount -> before.get(GuestKinds.VOLUME, mount.volume()).stream())
                 .filter(volume -> volume.spec().untrusted().isPresent())
                 .map(volume ->
-                        "Volume '%s' comes from a virtual machine or a disk image, and the worker's kernel will mount it. A file system that was made to attack the kernel can take over the worker. "
+                        "Volume '%s' comes from a virtual machine or a disk image, and the worker's kernel will mount it. A file system that was made to attack the kernel can take over the worker."
                                 .formatted(volume.name()));
     }
 
