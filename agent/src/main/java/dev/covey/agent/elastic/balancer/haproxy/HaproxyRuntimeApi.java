@@ -123,7 +123,8 @@ record HaproxyRuntimeApi(Path socket) {
             return "";
         }
         String detail = cells.get(names.indexOf("last_chk")).replaceAll("[^ -~]|\"", "");
-        String text = status.endsWith("L7STS")
+        // While the next check runs, the status begins with a star, and the code and the detail are cleared.
+        String text = status.equals("L7STS")
                 ? cells.get(names.indexOf("check_code")) + " " + detail
                 : detail.isEmpty() ? cells.get(names.indexOf("check_desc")) : detail;
         return DisplayNames.abbreviated(text.strip(), MAX_QUOTE);

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +48,9 @@ final class HaproxyBackendTest {
 
     /** How many of the next requests for /page get no answer. */
     private final AtomicInteger losses = new AtomicInteger();
+
+    /** Whether requests for /stalls wait, as those for /slow do. */
+    private final AtomicBoolean stalling = new AtomicBoolean();
 
     /** Requests for /slow wait for this. */
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -77,7 +81,10 @@ final class HaproxyBackendTest {
         if (head.startsWith("GET /health ")) {
             return head.contains("host: shop.example.org\n") ? "401 Unauthorized" : "400 Bad, \"unknown\" host";
         }
-        if (head.startsWith("GET /slow ")) {
+        if (head.startsWith("GET /stalls ") && !stalling.get()) {
+            return "404 Not Found";
+        }
+        if (head.startsWith("GET /slow ") || head.startsWith("GET /stalls ")) {
             ended.join();
         }
         boolean lost = head.contains("upgrade: refused")
@@ -264,6 +271,17 @@ final class HaproxyBackendTest {
         balancer.getBackendBuilder().setHealthStatus("200,401");
         awaitMembers();
         assertThat(heads()).anyMatch(head -> head.startsWith("GET /health HTTP/1.1\n"));
+    }
+
+    @Test
+    void aFailedCheckIsDescribedWhileTheNextOneRuns() {
+        balancer.setHealthPath("/stalls");
+        awaitFailure("GET /stalls with Host localhost got '404 Not Found', not 200-399");
+        stalling.set(true);
+        await().atMost(BOUND)
+                .untilAsserted(() -> assertThat(serve())
+                        .extracting(MemberStatus::getFailedCheck)
+                        .contains("GET /stalls with Host localhost got 'Layer7 wrong status', not 200-399"));
     }
 
     @Test
