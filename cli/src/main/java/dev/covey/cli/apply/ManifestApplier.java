@@ -104,7 +104,7 @@ public final class ManifestApplier {
         long deletions = ApplyReport.count(listed, "delete");
         String delete = "Delete " + PluralForms.count(deletions, "resource");
         boolean destroys = listed.stream().anyMatch(change -> !change.destroys().isEmpty());
-        confirm.accept(deletions == 0 ? "Accept this loss" : delete + (destroys ? " and accept this loss" : ""));
+        confirm.accept(deletions == 0 ? "Accept the consequences" : delete + (destroys ? " and accept this loss" : ""));
     }
 
     /**

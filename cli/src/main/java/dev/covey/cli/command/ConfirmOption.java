@@ -31,7 +31,7 @@ public final class ConfirmOption {
     public void askToDestroy(GlobalOptions options, List<String> losses) {
         if (!yes) {
             options.output().warnOfLosses(losses);
-            ask("Accept this loss");
+            ask("Accept the consequences");
         }
     }
 
