@@ -50,6 +50,16 @@ final class RandomStoryTest {
         holds(1853);
     }
 
+    @Test
+    void aVolumeReturnsToAWorkerWhoseOldCopyWasBroughtUpToDate() {
+        holds(1199);
+    }
+
+    @Test
+    void theTimeInWhichAnInstanceDidNotRunIsNoLoss() {
+        holds(1880);
+    }
+
     @TestFactory
     @Tag("long")
     Stream<DynamicTest> invariantsHoldInThousandsOfRandomStories() {

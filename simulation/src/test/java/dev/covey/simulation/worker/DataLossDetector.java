@@ -7,12 +7,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
  * Knows the true data of every copy of every volume, and notices when an instance starts without writes that it has
- * made. An instance writes all the time while it runs, so a copy's data is the time of its last write. For one thread.
+ * made. An instance writes all the time while it runs, so a copy's data is how long instances have run on it and on the
+ * copies that it comes from. For one thread.
  */
 public final class DataLossDetector {
 
@@ -28,23 +30,25 @@ public final class DataLossDetector {
     /** One copy of a volume on a worker's disk. */
     final class DiskCopy {
         VolumeCopies record = VolumeCopies.getDefaultInstance();
-        private long lastWrite;
-        private boolean open;
+        private long writtenNanos;
+        private OptionalLong openSince = OptionalLong.empty();
         private boolean fromReplication;
         private boolean superseded;
 
         private long data() {
-            return open ? nanos.getAsLong() : lastWrite;
+            long now = nanos.getAsLong();
+            return writtenNanos + now - openSince.orElse(now);
         }
 
         void copyFrom(DiskCopy source, boolean replication) {
-            lastWrite = source.data();
+            writtenNanos = source.data();
+            superseded = source.superseded;
             fromReplication = replication;
         }
 
         void close() {
-            lastWrite = data();
-            open = false;
+            writtenNanos = data();
+            openSince = OptionalLong.empty();
         }
     }
 
@@ -70,7 +74,8 @@ public final class DataLossDetector {
         before.superseded |= copy.fromReplication;
         copy.superseded = false;
         copy.fromReplication = false;
-        copy.open = true;
+        copy.writtenNanos = copy.data();
+        copy.openSince = OptionalLong.of(nanos.getAsLong());
         lastOpened.put(volume, copy);
     }
 
