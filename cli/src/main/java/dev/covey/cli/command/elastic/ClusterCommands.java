@@ -169,8 +169,7 @@ public final class ClusterCommands {
             @Mixin RolloutOptions rollout,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
         Api.UpdateClusterRequest body = rollout.addTo(elastic.body(options));
-        ApiClient client = confirm.client(options);
-        ElasticClient.awaitRollout(options, follow, client.patch(client.cluster(cluster), body), clock);
+        ElasticClient.ofCluster(options, cluster).rollOut(body, confirm, follow, clock);
     }
 
     @Command(

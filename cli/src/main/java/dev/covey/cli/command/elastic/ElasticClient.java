@@ -73,16 +73,31 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
         ApiReply answer = client.patch(stable, body);
         boolean started = Api.Operation.of(answer).hasAttempt();
         Api.Cluster updated = Api.Cluster.of(started ? client.get(stable) : answer);
-        // A check that comes with a new version applies only to that version's instances.
-        if (updated.elastic().version() == before.elastic().version()
-                && before.elastic().healthy() > 0
-                && HealthReports.setsCheck(body.json())) {
-            awaitChecks(stable, body, updated, clock);
-        }
+        awaitChecks(stable, body, before, updated, clock);
         options.output().done(answer, ClusterUpdateReport.of(noun, updated, started));
     }
 
-    private void awaitChecks(String stable, Api.UpdateClusterRequest body, Api.Cluster updated, InstantSource clock) {
+    /** Sends an update that replaces the instances, and follows its rollout. */
+    void rollOut(Api.UpdateClusterRequest body, ConfirmOption confirm, OperationFollower follow, InstantSource clock) {
+        Optional<Api.Cluster> before =
+                follow.waitOptions.wait && HealthReports.setsCheck(body.json()) ? Optional.of(get()) : Optional.empty();
+        awaitRollout(options, follow, confirm.client(options).patch(path, body), clock);
+        before.ifPresent(was -> awaitChecks(path, body, was, get(), clock));
+    }
+
+    /** Throws if an update has given the running version a health check that no instance passes. */
+    private void awaitChecks(
+            String stable,
+            Api.UpdateClusterRequest body,
+            Api.Cluster before,
+            Api.Cluster updated,
+            InstantSource clock) {
+        // A check that comes with a new version applies only to that version's instances.
+        if (updated.elastic().version() != before.elastic().version()
+                || before.elastic().healthy() == 0
+                || !HealthReports.setsCheck(body.json())) {
+            return;
+        }
         options.output().note("Waiting for the first results of the new health check.");
         new CommandWaiter(clock, HealthReports.delay(updated.elastic()), options.output()::note)
                 .poll(() -> Optional.of(Api.Cluster.of(options.client().get(stable)))

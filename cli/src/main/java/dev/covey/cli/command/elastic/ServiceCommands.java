@@ -109,12 +109,7 @@ public final class ServiceCommands extends ApplicationCommands {
             @Mixin ElasticOptions.OfService settings,
             @Mixin RolloutOptions rollout,
             @Parameters(paramLabel = "NAME", description = NAME) String name) {
-        Api.UpdateClusterRequest body = rollout.addTo(settings.body(options));
-        ElasticClient.awaitRollout(
-                options,
-                follow,
-                confirm.client(options).patch(client(options, name).path(), body),
-                clock);
+        client(options, name).rollOut(rollout.addTo(settings.body(options)), confirm, follow, clock);
     }
 
     @Command(name = "scale", description = "Sets a fixed size or resumes autoscaling.")

@@ -148,10 +148,13 @@ final class DeployTest {
     @Test
     @Order(6)
     void aChangeWithoutANewVersionIsCheckedToo() {
-        assertThat(covey("service update shop --health-path /missing"))
-                .contains("the previous one is back", "GET /missing")
-                .endsWith("exit 1\n");
-        VpnTestCluster.until("it serves again", () -> covey("service show shop").contains("Active"));
+        for (String verb : List.of("update", "rollout")) {
+            assertThat(covey("service %1$s shop --health-path /no-%1$s".formatted(verb)))
+                    .contains("the previous one is back", "GET /no-" + verb)
+                    .endsWith("exit 1\n");
+            VpnTestCluster.until(
+                    "it serves again", () -> covey("service show shop").contains("Active"));
+        }
         assertThat(covey("service update shop --health-path /index.html")).endsWith("exit 0\n");
         write("{kind: cluster, name: shop, healthPath: /missing, startupTimeoutSeconds: 5}");
         assertThat(covey("apply -f /root/shop.yaml"))
