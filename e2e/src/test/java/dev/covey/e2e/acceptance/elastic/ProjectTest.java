@@ -227,6 +227,26 @@ final class ProjectTest {
 
     @Test
     @Order(5)
+    void aDeployAsksBeforeItEndangersTheDataInAVolumeOfTheImage() {
+        assertThat(shell("grep -v data:/db compose.yaml >bare.yaml && covey project deploy -f bare.yaml"))
+                .contains("Service 'postgres' continues at /db", "--yes")
+                .endsWith("exit 2\n");
+        String deploy = """
+                echo 'services: {%s: {build: proxy, stop_signal: SIGKILL, ports: ["127.0.0.1:%d:443"]}}' >side.yaml
+                covey project deploy -f side.yaml -p side""";
+        assertThat(shell(deploy.formatted("old", 8081))).endsWith("exit 0\n");
+        assertThat(shell(deploy.formatted("new", 8082)))
+                .contains("VOLUME /state is deleted")
+                .doesNotContain("even if the deploy fails")
+                .endsWith("exit 2\n");
+        assertThat(shell(deploy.formatted("new", 8081)))
+                .contains("VOLUME /state is deleted", "even if the deploy fails")
+                .endsWith("exit 2\n");
+        assertThat(shell("covey project delete side --yes")).endsWith("exit 0\n");
+    }
+
+    @Test
+    @Order(6)
     void anotherProjectTakesNothingOver() {
         String other = """
                 mkdir -p /root/bob/shop && cd /root/bob/shop && cat >compose.yaml <<'END'
@@ -253,7 +273,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void imagesAndFilesChangeTogetherOrNotAtAll() {
         one.run(
                 BOUND,
@@ -270,7 +290,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void theMasterFinishesADeployAloneAndAfterItsOwnRestart() {
         assertThat(shell("echo TAG=2 >>.env; covey project deploy --no-wait")).endsWith("exit 0\n");
         VpnTestCluster.until(
@@ -292,7 +312,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void oneCommandBacksItUpAndOneRestoresACopyBesideIt() {
         exec("proxy", "echo kept >/state/file");
         assertThat(
@@ -310,7 +330,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void aProtectedDatabaseFailsOverAndStillGetsNewVersions() {
         join(machines, master, two);
         String protect =
@@ -325,7 +345,7 @@ final class ProjectTest {
         VpnTestCluster.until(
                 "it runs on the other worker",
                 BOUND,
-                () -> two.exitOf(BOUND, BIN + "/psql -h 127.0.0.1 -U postgres -c ''") == 0);
+                () -> two.exitOf(BOUND, BIN + "/psql -h 127.0.0.1 -U postgres -c '' connect_timeout=3") == 0);
         assertThat(sql("postgres", "SELECT count(*) FROM t")).startsWith("2000\n");
         one.boot();
         PodmanSetup.prepare(one);
@@ -341,7 +361,7 @@ final class ProjectTest {
 
     /** The worker that has the repository becomes a cluster of its own, without the registry. */
     @Test
-    @Order(10)
+    @Order(11)
     void oneCommandRestoresItIntoANewClusterWithItsSecretsAndDomains() {
         List.of(master, two).forEach(LabHost::powerOff);
         one.reboot();

@@ -98,7 +98,8 @@ record ProjectImages(Resources resources, BlobStore blobs) {
         return found;
     }
 
-    private List<String> declaredPaths(String image) {
+    /** Returns the VOLUMEs of the image with this id. Throws a conflict if this master cannot read them. */
+    List<String> declaredPaths(String image) {
         Optional<ImageSpec> spec = resources
                 .get(GuestKinds.IMAGE, image)
                 .map(Resource::spec)

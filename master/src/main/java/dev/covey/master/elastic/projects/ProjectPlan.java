@@ -53,6 +53,10 @@ final class ProjectPlan {
     private final ChangeSequence changes;
     private final List<String> uploads = new ArrayList<>();
     private final ProjectTarget target;
+    private final ProjectImages oldImages;
+
+    /** The ids of the services that still have their instance's own disk while a failure could undo the deploy. */
+    private final Set<String> keptUntilSuccess;
 
     /**
      * Throws the refusal of the first step that would fail.
@@ -78,7 +82,10 @@ final class ProjectPlan {
             ServiceDefinition service = target.definition().service(name).orElseThrow();
             step(part -> steps.write(part, service));
         }
+        this.keptUntilSuccess =
+                was.services().values().stream().filter(this::keepsData).collect(Collectors.toSet());
         step(steps::cleanUp);
+        this.oldImages = new ProjectImages(before, blobs);
     }
 
     /** Returns a command that makes changes to a project in one transaction. */
@@ -268,10 +275,7 @@ final class ProjectPlan {
 
     private Set<String> mountedBefore() {
         return was.services().values().stream()
-                .flatMap(id -> before
-                        .get(ElasticKinds.ELASTIC_CLUSTER, id)
-                        .flatMap(service -> service.spec().definition().member().onWorker())
-                        .stream())
+                .flatMap(id -> template(before, id).stream())
                 .flatMap(template -> template.options().volumes().stream())
                 .map(VolumeMount::volume)
                 .collect(Collectors.toSet());
@@ -327,15 +331,51 @@ final class ProjectPlan {
     private List<String> losses() {
         List<String> sentences = new ArrayList<>();
         was.services().forEach((name, id) -> {
-            boolean keeps = changes.resources()
-                    .get(ElasticKinds.ELASTIC_CLUSTER, id)
-                    .filter(service -> service.spec().definition().shape().keepsData())
-                    .isPresent();
-            if (!keeps) {
-                loss(before, name, id).ifPresent(sentences::add);
+            if (keepsData(id)) {
+                sentences.addAll(uncoveredPaths(name, id));
+            } else {
+                String when = keptUntilSuccess.contains(id)
+                        ? ""
+                        : " That happens before the new version starts, so the data is gone even if the deploy fails.";
+                loss(before, name, id).ifPresent(sentence -> sentences.add(sentence + when));
             }
         });
         return sentences;
+    }
+
+    /** Returns whether the service with this id has data of its own after the steps so far. */
+    private boolean keepsData(String service) {
+        return changes.resources()
+                .get(ElasticKinds.ELASTIC_CLUSTER, service)
+                .filter(found -> found.spec().definition().shape().keepsData())
+                .isPresent();
+    }
+
+    /** A volume that takes the place of a VOLUME gets a copy of its data, and the original stays below the mount. */
+    private List<String> uncoveredPaths(String name, String service) {
+        Optional<WorkerInstanceSpec> old = template(before, service);
+        List<String> mounted = mountedPaths(template(changes.resources(), service));
+        return mountedPaths(old).stream()
+                .filter(path -> !mounted.contains(path))
+                .filter(path -> oldImages.declaredPaths(old.orElseThrow().image()).stream()
+                        .anyMatch(declared -> (path + "/").startsWith(declared + "/")))
+                .map(path ->
+                        "Service '%s' continues at %s with the files that it had before that volume, which may be an outdated copy of its data."
+                                .formatted(name, path))
+                .toList();
+    }
+
+    private static Optional<WorkerInstanceSpec> template(Resources resources, String service) {
+        return resources
+                .get(ElasticKinds.ELASTIC_CLUSTER, service)
+                .flatMap(found -> found.spec().definition().member().onWorker());
+    }
+
+    private static List<String> mountedPaths(Optional<WorkerInstanceSpec> template) {
+        return template.stream()
+                .flatMap(found -> found.options().volumes().stream())
+                .map(VolumeMount::path)
+                .toList();
     }
 
     /** Returns a sentence about the data that goes with a service's instance, if there is any. */
