@@ -1,11 +1,21 @@
 # shellcheck shell=bash
-# What the tests compare this build with. Expects $root, $classes and the functions of build.sh.
+# What the tests compare this build with. Expects $root, $classes, and the functions of build.sh
+# and package.sh.
 
-# Prints the installation of the newest release in compatibility/. It is built from its commit with
+# Prints the newest release in compatibility/ of an earlier minor version than this build's. An
+# upgrade from there changes more than one from a patch release, so the upgrade tests start there.
+previous_version() {
+    local minor
+    minor=$(package_version | cut -d. -f1,2)
+    (cd "$root/compatibility" && printf '%s\n' "$minor" [0-9]*) | sort -V |
+        sed "/^$minor\$/,\$d" | tail -n 1
+}
+
+# previous_release VERSION: prints the installation of a release. It is built from its commit with
 # that commit's own scripts, once.
 previous_release() (
     local commit home source
-    commit=$(cat "$(printf '%s\n' "$root"/compatibility/*/commit | sort -V | tail -n 1)") || exit 1
+    commit=$(cat "$root/compatibility/$1/commit") || exit 1
     home=$(cache_dir)/release-$commit source=$root/build/previous-release
     [ -x "$home/runtime/bin/java" ] && echo "$home" && exit 0
     git cat-file -e "$commit" 2>/dev/null ||
@@ -41,7 +51,9 @@ export_previous_release() {
         export COVEY_BUF COVEY_OASDIFF
     fi
     if grep -qE '\.(Upgrade|ImportedUpgrade|UpgradeUnderLoad|Chaos)Test$' <<<"$classes"; then
-        COVEY_PREVIOUS_RELEASE=$(previous_release) || die "Cannot build the previous release."
-        export COVEY_PREVIOUS_RELEASE
+        COVEY_PREVIOUS_VERSION=$(previous_version)
+        COVEY_PREVIOUS_RELEASE=$(previous_release "$COVEY_PREVIOUS_VERSION") ||
+            die "Cannot build the previous release."
+        export COVEY_PREVIOUS_VERSION COVEY_PREVIOUS_RELEASE
     fi
 }

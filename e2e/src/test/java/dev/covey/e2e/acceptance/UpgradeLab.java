@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
@@ -24,9 +25,12 @@ import org.junit.jupiter.api.Assumptions;
 public final class UpgradeLab {
     static final Duration BOUND = Duration.ofMinutes(12);
 
-    private static final ReleaseVersion RELEASED = ReleaseSamples.previous().version();
+    /** The version that {@code ./dev test} has chosen. Without it, the tests that need the release are skipped. */
+    private static final ReleaseVersion RELEASED = Optional.ofNullable(System.getenv("COVEY_PREVIOUS_VERSION"))
+            .flatMap(ReleaseVersion::parse)
+            .orElseGet(() -> ReleaseSamples.previous().version());
 
-    /** The version of the previous release. */
+    /** The version of the previous release: the last one of the minor version before this build's. */
     public static final String PREVIOUS = RELEASED.toString();
 
     /** The version under which this build is published: the next minor one. */
