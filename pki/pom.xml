@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>dev.covey</groupId><artifactId>covey</artifactId><version>0.2.1-SNAPSHOT</version></parent>
+  <parent><groupId>dev.covey</groupId><artifactId>covey</artifactId><version>0.3.0-SNAPSHOT</version></parent>
   <artifactId>covey-pki</artifactId>
   <description>The cluster authority and what it signs.</description>
 

@@ -15,7 +15,7 @@ final class UpgradeReplies extends CallStreamObserver<NodeRequestInput> {
     /** Returns the stream that a node opens for that request. */
     static BlockingBidiStream<NodeReply, NodeRequestInput> to(NodeRequest request) {
         UpgradeReport.Builder report = UpgradeReport.newBuilder()
-                .setVersion("0.2.0")
+                .setVersion("0.3.0")
                 .setPreviousVersion("0.1.9")
                 .setArchitecture("amd64");
         var stream = new BlockingBidiStream<NodeReply, NodeRequestInput>(new UpgradeReplies());

@@ -25,12 +25,15 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
     /** The features of the first release. */
     private static final FeatureLevel INITIAL = new FeatureLevel(1, new ReleaseVersion(0, 1, 0), "", "3.7");
 
-    private static final FeatureLevel VPN_SELLERS =
-            new FeatureLevel(2, new ReleaseVersion(0, 2, 0), "the new VPN and notification settings", "3.7");
+    private static final FeatureLevel TRASH = new FeatureLevel(
+            3,
+            new ReleaseVersion(0, 3, 0),
+            "the trash for containers' roots, volumes for images' VOLUMEs, and volumes that grow",
+            "3.7");
 
     /** Returns the highest level of this release, at which new clusters start. */
     public static FeatureLevel latest() {
-        return VPN_SELLERS;
+        return TRASH;
     }
 
     /** Returns the cluster's level. */

@@ -35,13 +35,13 @@ final class UpgradeApiTest {
     private final TestApiClient root = fixture.start().root();
     private final ResourceSeeder seed = new ResourceSeeder(fixture.store);
     private final UpgradeReport.Builder report =
-            UpgradeReport.newBuilder().setVersion("0.2.0").setArchitecture("amd64");
+            UpgradeReport.newBuilder().setVersion("0.3.0").setArchitecture("amd64");
 
     @BeforeEach
     void addNodes() {
         seed.node("a-worker", NodeRole.WORKER).node("standby", NodeRole.MASTER);
         fixture.quorum.standby("standby");
-        List.of("m1", "a-worker", "standby").forEach(node -> runs(node, "0.2.0"));
+        List.of("m1", "a-worker", "standby").forEach(node -> runs(node, "0.3.0"));
         fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setUpgrade(report));
     }
 
@@ -111,7 +111,7 @@ final class UpgradeApiTest {
         assertThat(post(":finalize", "{}").text()).contains("nodes_outdated", "a-worker");
         assertThat(VersionSkewPolicy.fault("0.1.9", reader.local())).isEmpty();
 
-        runs("a-worker", "0.2.0");
+        runs("a-worker", "0.3.0");
         assertRefused("{'source':'0.3.0'}", "covey upgrade finalize");
         assertThat(post(":finalize", "{}").status()).isEqualTo(204);
         assertThat(FeatureLevel.of(fixture.store.view())).isEqualTo(FeatureLevel.latest());
