@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +56,7 @@ record DeployOrder(
             ChangeSequence changes, String attempt, Map<String, String> pulled, BlobStore blobs, StoreSealer seals) {
         Resources resources = changes.resources();
         if (!resources.exists(ElasticKinds.PROJECT, id)) {
-            adopt(changes, seals);
+            create(changes);
         }
         changes.updateProject(id, project -> source.isEmpty() ? project : project.withSource(source));
         List<ProjectVersion> versions = ProjectVersion.list(resources.view(), id);
@@ -78,44 +77,16 @@ record DeployOrder(
         return target;
     }
 
-    /** What the services of an adopted project run becomes its first version. */
-    private void adopt(ChangeSequence changes, StoreSealer seals) {
-        Resources resources = changes.resources();
-        ProjectSpec found =
-                ProjectAdoption.withSecrets(ProjectAdoption.find(resources, name), name, definition, resources);
+    private void create(ChangeSequence changes) {
         changes.add(new KindCommand(
                 ElasticKinds.PROJECT,
                 "create",
                 context -> CommandPlan.of(
                         context.newTransaction()
                                 .expectUnchanged(Key.specPrefix(ElasticKinds.PROJECT))
-                                .create(ResourceMeta.first(id, name, context.now()), found),
+                                .create(ResourceMeta.first(id, name, context.now()), ProjectSpec.EMPTY),
                         new Key(ElasticKinds.PROJECT, id),
                         "")));
-        if (!found.services().isEmpty()) {
-            Map<String, String> running = new TreeMap<>();
-            found.services()
-                    .forEach((service, cluster) -> running.put(
-                            service,
-                            resources
-                                    .require(ElasticKinds.ELASTIC_CLUSTER, cluster)
-                                    .spec()
-                                    .definition()
-                                    .member()
-                                    .image()));
-            var target = new ProjectTarget(
-                    id,
-                    name,
-                    ProjectAdoption.describe(resources, found, seals),
-                    running,
-                    Optional.empty(),
-                    Optional.empty());
-            record(
-                    changes,
-                    version(changes, target, seals)
-                            .withPhase(DeployPhase.DEPLOYED)
-                            .withChanges(List.of()));
-        }
     }
 
     private ProjectVersion version(ChangeSequence changes, ProjectTarget target, StoreSealer seals) {

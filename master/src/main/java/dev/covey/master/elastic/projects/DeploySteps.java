@@ -28,19 +28,15 @@ import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.elastic.ProjectSpec.OwnedVolume;
 import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.InstanceOptions;
-import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.SiteAddress;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,51 +105,16 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
         ObjectNode fields = request.fields(Optional.of(before));
         Optional<Integer> repeats =
                 target.repeats().map(version -> version.rollouts().getOrDefault(service.name(), before.version()));
-        Function<ObjectNode, TransactionBuilder> plan = patch -> new ChangeElasticCluster(
+        changes.add(new ChangeElasticCluster(
                         old.id(),
                         OptionalLong.empty(),
                         CreateElasticCluster.BY_PROJECT,
                         Optional.empty(),
-                        patch,
+                        fields,
                         request.labels(),
                         seals)
                 .plan(changes.context(), repeats)
-                .builder();
-        if (isFromEarlierRelease(before, service)) {
-            TransactionBuilder unchanged = plan.apply(asInEarlierRelease(fields));
-            ChangeSequence trial = new ChangeSequence(changes.context());
-            trial.add(unchanged);
-            if (target.existing(trial.resources(), service.name())
-                            .orElseThrow()
-                            .spec()
-                            .definition()
-                            .version()
-                    == before.version()) {
-                changes.add(unchanged);
-                return;
-            }
-        }
-        changes.add(plan.apply(fields));
-    }
-
-    /** Release 0.1.0 set no restart policy and no host name. Its services get them with their next restart. */
-    private boolean isFromEarlierRelease(ElasticSpec before, ServiceDefinition service) {
-        WorkerInstanceSpec member = before.member().onWorker().orElseThrow();
-        return member.options().restart() == InstanceOptions.RestartPolicy.ALWAYS
-                && member.setting().process().hostname().isEmpty()
-                && target.previous()
-                        .flatMap(old -> old.service(service.name()))
-                        // What an adoption has described is the only definition with all fields.
-                        .filter(old -> old.settings().has("rebalance")
-                                || Stream.of("restartPolicy", "hostname")
-                                        .allMatch(field -> old.settings()
-                                                .path(field)
-                                                .equals(service.settings().path(field))))
-                        .isPresent();
-    }
-
-    private static ObjectNode asInEarlierRelease(ObjectNode fields) {
-        return fields.deepCopy().putNull("restartPolicy").putNull("hostname");
+                .builder());
     }
 
     /**

@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Compares the parts of a project before and after a deploy.
  *
- * @param was what the project owned before, or what it adopts
+ * @param was what the project owned before
  */
 record ProjectDiff(ProjectTarget target, Resources before, ProjectSpec was, Resources after) {
 

@@ -68,9 +68,8 @@ final class ProjectPlan {
             DeployOrder order, Map<String, String> pulled, CommandContext context, BlobStore blobs, StoreSealer seals) {
         this.order = order;
         this.before = context.resources();
-        this.was = before.get(ElasticKinds.PROJECT, order.id())
-                .map(Resource::spec)
-                .orElseGet(() -> ProjectAdoption.find(before, order.name()));
+        this.was =
+                before.get(ElasticKinds.PROJECT, order.id()).map(Resource::spec).orElse(ProjectSpec.EMPTY);
         this.changes = new ChangeSequence(context);
         Map<String, String> images = images(pulled);
         AtomicReference<ProjectTarget> begun = new AtomicReference<>();
@@ -186,10 +185,7 @@ final class ProjectPlan {
     private List<String> notes() {
         Resources after = changes.resources();
         List<String> notes = new ArrayList<>();
-        if (!before.exists(ElasticKinds.PROJECT, order.id()) && !was.services().isEmpty()) {
-            notes.add("The project adopts the services that an earlier version of Covey made: %s."
-                    .formatted(String.join(", ", was.services().keySet())));
-        }
+
         List<String> limited = target.definition().services().stream()
                 .filter(service -> !service.settings().has("memoryBytes")
                         && !service.settings().has("flavor"))
@@ -203,13 +199,7 @@ final class ProjectPlan {
         for (ServiceDefinition service : target.definition().services()) {
             ElasticSpec spec =
                     target.existing(after, service.name()).orElseThrow().spec().definition();
-            if (!spec.member()
-                    .setting()
-                    .process()
-                    .hostname()
-                    .equals(service.settings().path("hostname").asString(""))) {
-                notes.add("The host name of '%s' stays only an alias, as in Covey 0.1.0.".formatted(service.name()));
-            }
+
             spec.member().setting().secrets().stream()
                     .map(SecretBinding::secret)
                     .distinct()
@@ -300,16 +290,7 @@ final class ProjectPlan {
                     "Project '%s' was last deployed from %s. This deploy takes it over, with its services and its data. For a separate project, choose another name."
                             .formatted(order.name(), was.source()));
         }
-        boolean adopts = !before.exists(ElasticKinds.PROJECT, order.id());
-        if (adopts
-                && diff().stream()
-                        .anyMatch(change -> change.action() == ProjectPlanView.ChangeAction.UPDATE
-                                && change.fields().stream()
-                                        .anyMatch(field -> field.field().startsWith("environment.")))) {
-            sentences.add(
-                    "The services of '%s' exist with other variables, and Covey has no record of who deployed them. This deploy takes them over, with their data."
-                            .formatted(order.name()));
-        }
+
         takenVolumes()
                 .filter(volume -> !KeptVolumes.isFrom(volume, order.source()))
                 .filter(volume -> PlacedVolume.of(before, volume).location().provisioned()

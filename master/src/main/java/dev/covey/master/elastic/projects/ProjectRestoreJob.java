@@ -72,10 +72,9 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
     @StoredAt("parameters/project-restore")
     record Parameters(String project, String repository, String backup) {}
 
-    /** Refuses a name that a project has, with or without a record. */
+    /** Refuses a name that a project has. */
     static void requireFree(Resources resources, String name) {
-        if (resources.named(ElasticKinds.PROJECT, name).isPresent()
-                || !ProjectAdoption.find(resources, name).services().isEmpty()) {
+        if (resources.named(ElasticKinds.PROJECT, name).isPresent()) {
             throw CommandPreconditions.conflict(
                     "project_exists",
                     "Project '%s' exists. Restore the backup under another name, or delete the project first."

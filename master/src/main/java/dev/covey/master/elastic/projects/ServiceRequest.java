@@ -8,9 +8,7 @@ import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.SettingField;
 import dev.covey.master.platform.kinds.WriteRequest;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ProjectDefinition.FileDefinition;
@@ -21,13 +19,11 @@ import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.SecretBinding;
-import dev.covey.model.guests.SecretSpec;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,22 +69,9 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
                     .anyMatch(each -> each.settings().path("protect").asBoolean(false));
             fields.put("together", protects ? target.name() + "/" + first : target.name());
         }
-        if (!FeatureLevel.isKnownToReach(resources.view(), 2)
-                || before.filter(old -> hasOnlyAlias(old, fields)).isPresent()) {
-            fields.remove("hostname");
-        }
+
         before.ifPresent(old -> resetOthers(fields, old));
         return fields;
-    }
-
-    /**
-     * Release 0.1.0 took a host name as an alias only. Such a service keeps the host name that it has, because some
-     * applications name their data after it.
-     */
-    private static boolean hasOnlyAlias(ElasticSpec old, ObjectNode fields) {
-        return old.member().setting().process().hostname().isEmpty()
-                && old.shape().keepsData()
-                && old.aliases().contains(fields.path("hostname").asString("").toLowerCase(Locale.ROOT));
     }
 
     LabelPatch labels() {
@@ -161,7 +144,9 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
                                         .filter(secret -> secret.name().startsWith(name))
                                         .isPresent()))
                 .flatMap(id -> changes.resources().get(GuestKinds.SECRET, id).stream())
-                .filter(secret -> holds(secret, file))
+                .filter(secret -> seals.open(
+                                secret.key().specRow(), secret.spec().value())
+                        .equals(file.text()))
                 .map(Resource::id)
                 .findFirst()
                 .orElseGet(() -> {
@@ -176,14 +161,6 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
                                     .toList()));
                     return id;
                 });
-    }
-
-    /** Release 0.1.0 dropped the line break of a file with one line. That difference is not worth a restart. */
-    private boolean holds(Resource<SecretSpec, NoStatus> secret, FileDefinition file) {
-        String value = seals.open(secret.key().specRow(), secret.spec().value());
-        return value.equals(file.text())
-                || (secret.name().equals(target.name() + "-" + file.source())
-                        && file.text().lines().toList().equals(List.of(value)));
     }
 
     /** A port that Covey has chosen stays the same in later versions. */

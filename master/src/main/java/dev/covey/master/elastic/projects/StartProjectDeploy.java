@@ -71,7 +71,7 @@ record StartProjectDeploy(
                 "cannot be empty. To remove all services, delete the project.");
         Resources resources = context.resources();
         var project = resources.named(ElasticKinds.PROJECT, name);
-        ProjectSpec owned = project.map(Resource::spec).orElseGet(() -> ProjectAdoption.find(resources, name));
+        ProjectSpec owned = project.map(Resource::spec).orElse(ProjectSpec.EMPTY);
         Map<String, ImagePull> pulls = new TreeMap<>();
         Map<String, String> images = new TreeMap<>();
         for (ServiceDefinition service : definition.services()) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.wiring.TestApiClient.Answer;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -49,6 +50,24 @@ final class ProjectOwnershipTest {
                 .containsExactly(cluster.resources()
                         .find(GuestKinds.VOLUME, "shop-api-data-2")
                         .id());
+    }
+
+    @Test
+    void aFirstDeployLeavesAServiceAndANetworkThatWereMadeByHandAlone() {
+        String network = cluster.write("POST networks {'name': 'shop'}");
+        String service = cluster.write(
+                "POST /v1/clusters {'name': 'shop-db', 'image': '%s', 'backendNetwork': 'shop', 'aliases': ['db'], 'minSize': 1, 'maxSize': 1}"
+                        .formatted(cluster.pulled("docker.io/postgres:latest")));
+        Map<String, Long> byHand = cluster.revisions();
+
+        cluster.deploy("shop", "services: {web: {image: nginx}}");
+        cluster.deploy("shop", "services: {web: {image: nginx}, db: {image: mysql}}");
+        ProjectSpec project = cluster.project("shop");
+        cluster.delete("shop");
+
+        assertThat(project.owns(network)).isFalse();
+        assertThat(project.owns(service)).isFalse();
+        assertThat(cluster.revisions()).containsAllEntriesOf(byHand);
     }
 
     @Test
