@@ -73,31 +73,31 @@ final class UpgradeApiTest {
 
     @Test
     void standbysGoFirstAndTheActiveMasterLast() {
-        assertThat(steps("{'source':'0.3.0'}")).containsExactly("standby", "a-worker", "master-1");
-        assertThat(steps("{'source':'0.3.0','nodes':['a-worker']}")).containsExactly("a-worker");
-        runs("standby", "0.3.0");
-        assertThat(steps("{'source':'0.3.0','skip':['a-worker']}")).containsExactly("master-1");
+        assertThat(steps("{'source':'0.4.0'}")).containsExactly("standby", "a-worker", "master-1");
+        assertThat(steps("{'source':'0.4.0','nodes':['a-worker']}")).containsExactly("a-worker");
+        runs("standby", "0.4.0");
+        assertThat(steps("{'source':'0.4.0','skip':['a-worker']}")).containsExactly("master-1");
         assertThat(steps("{'back':true}")).containsExactly("standby");
     }
 
     @Test
     void unsafeUpgradesDoNotStart() {
         assertRefused("{}", "source is required");
-        assertRefused("{'source':'0.3.0','skip':['nobody']}", "nobody");
-        assertRefused("{'source':'0.4.0'}", "one minor version");
-        assertRefused("{'source':'0.1.9','back':true}", "feature level 2");
+        assertRefused("{'source':'0.4.0','skip':['nobody']}", "nobody");
+        assertRefused("{'source':'0.5.0'}", "one minor version");
+        assertRefused("{'source':'0.2.9','back':true}", "feature level 3");
         assertRefused("{'back':true}", "no_previous_version");
         report.setArchitecture("arm64");
-        assertRefused("{'source':'0.3.0'}", "package for arm64");
-        report.setVersion("0.2.5");
-        assertRefused("{'source':'0.2.1'}", "add --back");
+        assertRefused("{'source':'0.4.0'}", "package for arm64");
+        report.setVersion("0.3.5");
+        assertRefused("{'source':'0.3.1'}", "add --back");
         fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setFailure("busy"));
-        assertRefused("{'source':'0.3.0'}", "--skip");
+        assertRefused("{'source':'0.4.0'}", "--skip");
     }
 
     @Test
     void oneUpgradeRunsAtATimeAndItsSourceIsRemembered() {
-        assertThat(post("", "{'source':'0.3.0'}").status()).isEqualTo(202);
+        assertThat(post("", "{'source':'0.4.0'}").status()).isEqualTo(202);
         assertThat(steps("{}")).hasSize(3);
         assertRefused("{}", "An upgrade or a reboot is running");
     }
@@ -107,17 +107,17 @@ final class UpgradeApiTest {
         FeatureLevel lower = new FeatureLevel(0, new ReleaseVersion(0, 0, 0), "", "3.6");
         seed.commit(new TransactionBuilder(fixture.store.view()).put(FeatureLevel.ROW, lower));
         StoreReader reader = new StoreReader(fixture.store, new ResourceCache(), Clock.system());
-        runs("a-worker", "0.1.9");
+        runs("a-worker", "0.2.9");
         assertThat(post(":finalize", "{}").text()).contains("nodes_outdated", "a-worker");
-        assertThat(VersionSkewPolicy.fault("0.1.9", reader.local())).isEmpty();
+        assertThat(VersionSkewPolicy.fault("0.2.9", reader.local())).isEmpty();
 
         runs("a-worker", "0.3.0");
-        assertRefused("{'source':'0.3.0'}", "covey upgrade finalize");
+        assertRefused("{'source':'0.4.0'}", "covey upgrade finalize");
         assertThat(post(":finalize", "{}").status()).isEqualTo(204);
         assertThat(FeatureLevel.of(fixture.store.view())).isEqualTo(FeatureLevel.latest());
         assertThat(DatabaseVersion.of(fixture.store.view()))
                 .contains(FeatureLevel.latest().etcdVersion());
-        assertThat(VersionSkewPolicy.fault("0.1.9", reader.local()).map(Problem::code))
+        assertThat(VersionSkewPolicy.fault("0.2.9", reader.local()).map(Problem::code))
                 .contains("version_too_old");
     }
 }
