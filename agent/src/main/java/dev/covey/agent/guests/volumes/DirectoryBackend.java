@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.volumes;
 
 import dev.covey.agent.platform.health.DiskSpace;
+import dev.covey.agent.platform.host.FileStatus;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.wire.v1.Content;
@@ -75,6 +76,11 @@ final class DirectoryBackend implements VolumeBackend {
     @Override
     public DiskSpace space() {
         return DiskSpace.of(directory);
+    }
+
+    @Override
+    public long usedBytes(String copy) throws IOException {
+        return FileStatus.of(path(copy)).allocatedBytes();
     }
 
     @Override

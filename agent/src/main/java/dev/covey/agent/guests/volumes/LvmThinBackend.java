@@ -91,6 +91,16 @@ final class LvmThinBackend implements VolumeBackend {
     /** A thin pool also stops when its metadata is full. */
     @Override
     public DiskSpace space() throws IOException {
+        return space(pool);
+    }
+
+    @Override
+    public long usedBytes(String copy) throws IOException {
+        DiskSpace space = space(prefix + copy);
+        return space.totalBytes() - space.freeBytes();
+    }
+
+    private DiskSpace space(String name) throws IOException {
         List<String> fields = lvm(
                         "lvs",
                         "--noheadings",
@@ -98,7 +108,7 @@ final class LvmThinBackend implements VolumeBackend {
                         "--units=b",
                         "--nosuffix",
                         "--options=lv_size,data_percent,metadata_percent",
-                        qualified(pool))
+                        qualified(name))
                 .lines()
                 .map(String::strip)
                 .toList();

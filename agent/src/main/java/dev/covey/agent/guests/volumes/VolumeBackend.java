@@ -31,6 +31,9 @@ public interface VolumeBackend {
     /** Returns the size of the pool, and what is left. Volumes are sparse, so it can fill before they do. */
     DiskSpace space() throws IOException;
 
+    /** Returns what an existing copy takes in the pool, without its snapshots. */
+    long usedBytes(String copy) throws IOException;
+
     /** Returns the file or block device of a copy. */
     Path path(String copy);
 

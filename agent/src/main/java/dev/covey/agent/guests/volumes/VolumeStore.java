@@ -53,6 +53,7 @@ public final class VolumeStore {
     private final List<VolumeUser> users = new CopyOnWriteArrayList<>();
     private final Map<PoolItem, VolumeBackend> backends = new ConcurrentHashMap<>();
     private final Map<PoolItem, DiskSpace> poolSpace = new ConcurrentHashMap<>();
+    private final Map<String, CopyUsage> usage = new ConcurrentHashMap<>();
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
     private final Map<String, ChangeTracker> trackers = new ConcurrentHashMap<>();
     private final Map<String, Long> readyBytes = new ConcurrentHashMap<>();
@@ -123,6 +124,11 @@ public final class VolumeStore {
     /** Returns the last figures of the {@link PoolMonitor}, which alone changes them. */
     Map<PoolItem, DiskSpace> poolSpace() {
         return poolSpace;
+    }
+
+    /** Returns the figures to report, by copy. */
+    Map<String, CopyUsage> usage() {
+        return usage;
     }
 
     /** Several nodes may share a machine, so each has its own folder or prefix in a local pool. */

@@ -101,6 +101,11 @@ final class ZfsBackend implements VolumeBackend {
     }
 
     @Override
+    public long usedBytes(String copy) throws IOException {
+        return Long.parseLong(programs.output("zfs", "get", "-Hp", "-o", "value", "referenced", prefix + copy));
+    }
+
+    @Override
     public Path path(String copy) {
         return device(prefix + copy);
     }

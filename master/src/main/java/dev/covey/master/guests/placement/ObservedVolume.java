@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param recentStart of a replica: identifies the start of its worker's agent, in the first minutes after it
  * @param verifiedAt when all of the volume was last compared with its replica
  * @param pool the space of the copy's pool; absent until the worker has measured it
+ * @param usage the space of the copy itself; absent until the worker has measured it
  */
 @StoredAt(ObservedVolume.PREFIX)
 public record ObservedVolume(
@@ -28,7 +29,16 @@ public record ObservedVolume(
         Optional<Instant> dataFrom,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> recentStart,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Instant> verifiedAt,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PoolSpace> pool) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PoolSpace> pool,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Usage> usage) {
+    /**
+     * The space of one copy. Small changes are not reported.
+     *
+     * @param usedBytes what it takes in its pool, without its snapshots
+     * @param freeBytes what containers can still write to it; absent if none has had it since its agent started
+     */
+    public record Usage(long usedBytes, Optional<Long> freeBytes) {}
+
     /** The storage below a pool. Its used part includes snapshots, and whatever else is stored there. */
     public record PoolSpace(long usedBytes, long totalBytes) {}
 
@@ -41,7 +51,18 @@ public record ObservedVolume(
             String why,
             boolean open,
             Optional<Instant> dataFrom) {
-        this(node, copy, generation, state, why, open, dataFrom, Optional.empty(), Optional.empty(), Optional.empty());
+        this(
+                node,
+                copy,
+                generation,
+                state,
+                why,
+                open,
+                dataFrom,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** The prefix of the reports on volumes. */

@@ -177,7 +177,12 @@ public record PlacedVolume(
         return ObservedVolume.of(view, ObservedVolume.PREFIX + id(), location.node(), location.copy());
     }
 
-    /** The same for its replica. */
+    /** Returns what it takes in its pool, without its snapshots; empty until its worker has measured that. */
+    public Optional<Long> usedBytes(StoreView view) {
+        return report(view).flatMap(ObservedVolume::usage).map(ObservedVolume.Usage::usedBytes);
+    }
+
+    /** Returns what its replica's worker last reported. */
     public Optional<ObservedVolume> replicaReport(StoreView view) {
         return replicaNode()
                 .flatMap(node -> ObservedVolume.of(view, ObservedVolume.REPLICA_PREFIX + id(), node, replicaCopy()));

@@ -13,6 +13,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ItemStatus;
 import java.time.Instant;
@@ -75,7 +76,17 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
                         .map(Instant::ofEpochMilli),
                 Optional.of(reported.getPoolTotalBytes())
                         .filter(total -> total > 0)
-                        .map(total -> new ObservedVolume.PoolSpace(
-                                Math.clamp(reported.getPoolUsedBytes(), 0, total), total)));
+                        .map(total ->
+                                new ObservedVolume.PoolSpace(Math.clamp(reported.getPoolUsedBytes(), 0, total), total)),
+                usage(reported));
+    }
+
+    private static Optional<ObservedVolume.Usage> usage(ItemStatus reported) {
+        return Optional.of(reported)
+                .filter(ItemStatus::hasUsedBytes)
+                .map(_ -> new ObservedVolume.Usage(
+                        Math.clamp(reported.getUsedBytes(), 0, VolumeSpec.MAX_BYTES),
+                        Optional.of(Math.clamp(reported.getFreeBytes(), 0, VolumeSpec.MAX_BYTES))
+                                .filter(_ -> reported.hasFreeBytes())));
     }
 }

@@ -122,6 +122,7 @@ final class ClusterWithEverything {
                                 List.of(),
                                 "",
                                 false,
+                                Optional.empty(),
                                 Optional.empty()))
                 .status(
                         GuestKinds.VOLUME,

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A disk of a fixed size that outlives instances. A virtual machine sees it as a disk, a container as a mounted file
- * system.
+ * A disk that outlives instances. A virtual machine sees it as a disk, a container as a mounted file system.
  *
- * @param bytes its size, a multiple of {@link #ALIGNMENT}; it can only grow
+ * @param bytes the size of its sparse disk, a multiple of {@link #ALIGNMENT}; it can only grow
  * @param pool id of its pool; empty for the default pool
  * @param instance id of the instance that it is attached to, or of one of the containers that share it; empty for none
  * @param holdsData whether anything can have been written to it
  * @param filling id of the operation that is writing its content, or {@link #UPLOAD}; it cannot be attached meanwhile
  * @param deleting whether a worker is deleting it from its shared pool
  * @param untrusted present if a virtual machine or a disk image has written it, until it is attached to a container
+ * @param growth absent if its size is simply that of its disk
  */
 @Copyable
 @OmitsAbsentFields
@@ -34,7 +34,8 @@ public record VolumeSpec(
         List<VolumeSnapshot> snapshots,
         String filling,
         boolean deleting,
-        @SinceLevel(2) Optional<Boolean> untrusted)
+        @SinceLevel(2) Optional<Boolean> untrusted,
+        @SinceLevel(3) Optional<VolumeGrowth> growth)
         implements ResourceSpec, VolumeSpecBuilder.With {
 
     /** The unit of volume sizes: 4 MiB, the default extent of LVM. */
@@ -138,7 +139,33 @@ public record VolumeSpec(
     public static VolumeSpec of(long bytes, String pool, Origin origin) {
         boolean filled = !origin.image().isEmpty() || !origin.copy().isEmpty();
         return new VolumeSpec(
-                bytes, pool, origin, "", filled, Optional.empty(), List.of(), "", false, Optional.empty());
+                bytes,
+                pool,
+                origin,
+                "",
+                filled,
+                Optional.empty(),
+                List.of(),
+                "",
+                false,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns a new volume for containers that grows by itself, and has room for this much data at once. */
+    public static VolumeSpec growing(long dataBytes) {
+        return of(VolumeGrowth.diskBytesFor(dataBytes), "", new Origin("", "", ""))
+                .withGrowth(Optional.of(VolumeGrowth.UNLIMITED));
+    }
+
+    /** Returns whether it grows by itself. */
+    public boolean grows() {
+        return growth.equals(Optional.of(VolumeGrowth.UNLIMITED));
+    }
+
+    /** Returns the size that it is limited to; empty if it {@link #grows}. */
+    public Optional<Long> fixedBytes() {
+        return growth.map(VolumeGrowth::limitBytes).orElse(Optional.of(bytes));
     }
 
     /** Returns a copy that is attached to an instance, or detached if the id is empty. */
