@@ -50,11 +50,11 @@ public final class ManifestExporter {
         List<DeclaredKind> kinds = DeclaredKind.all().stream()
                 .filter(kind -> named.isEmpty() ? exporter.inventory.reaches(kind) : named.contains(kind))
                 .toList();
-        // The list of clusters has the services and the jobs too. A linked cluster of an older release has no other.
+        // The list of clusters has the services and the jobs too.
         boolean fromClusters = named.isEmpty() || named.contains(DeclaredKind.CLUSTER);
         kinds.stream()
                 .filter(kind -> !(fromClusters && kind.isElastic() && kind != DeclaredKind.CLUSTER))
-                .forEach(kind -> manifests.addAll(exporter.manifests(kind, kinds)));
+                .forEach(kind -> manifests.addAll(exporter.manifests(kind)));
         return manifests;
     }
 
@@ -101,20 +101,15 @@ public final class ManifestExporter {
                 });
     }
 
-    private List<ObjectNode> manifests(DeclaredKind kind, List<DeclaredKind> wanted) {
+    private List<ObjectNode> manifests(DeclaredKind kind) {
         return inventory.all(kind).entrySet().stream()
                 .filter(each -> kind.whyUnmanaged(each.getValue()).isEmpty())
                 .sorted(Map.Entry.comparingByKey())
                 .map(each -> manifest(
-                        kind.isElastic() ? elasticKind(each.getValue(), wanted) : kind, each.getKey(), each.getValue()))
+                        kind.isElastic() ? DeclaredKind.ofElastic(each.getValue()) : kind,
+                        each.getKey(),
+                        each.getValue()))
                 .toList();
-    }
-
-    /** An export of only the clusters declares services and jobs as clusters, as it always has. */
-    private static DeclaredKind elasticKind(JsonNode view, List<DeclaredKind> wanted) {
-        return Optional.of(DeclaredKind.ofElastic(view))
-                .filter(wanted::contains)
-                .orElse(DeclaredKind.CLUSTER);
     }
 
     private ObjectNode manifest(DeclaredKind kind, String name, JsonNode view) {

@@ -22,19 +22,21 @@ public final class SettingOptions {
     private final boolean creates;
     private final boolean updates;
     private final List<Option> options;
-    private final List<String> hidden;
 
     /**
      * Returns the options that update the settings of a kind whose commands are written by hand.
      *
-     * @param hidden the fields whose options work, but are left out of the help
+     * @param omitted the fields that get no option
      */
-    public static SettingOptions forUpdateOf(String kind, String... hidden) {
-        return new SettingOptions(KindCommands.description(kind).options(), "update", hidden);
+    public static SettingOptions forUpdateOf(String kind, String... omitted) {
+        return new SettingOptions(
+                KindCommands.description(kind).options().stream()
+                        .filter(option -> !List.of(omitted).contains(option.field()))
+                        .toList(),
+                "update");
     }
 
-    SettingOptions(List<Option> settings, String verb, String... hidden) {
-        this.hidden = List.of(hidden);
+    SettingOptions(List<Option> settings, String verb) {
         creates = verb.equals("create");
         updates = verb.equals("update");
         boolean sets = creates || updates;
@@ -51,7 +53,6 @@ public final class SettingOptions {
     private OptionSpec spec(Option option) {
         OptionSpec.Builder spec = OptionSpec.builder(option.name())
                 .userObject(option)
-                .hidden(hidden.contains(option.field()))
                 .paramLabel(option.label())
                 .description(option.description())
                 .required(!updates && option.required());

@@ -192,7 +192,7 @@ public final class UpgradeLab {
     }
 
     private static String withVersions(String documented) {
-        return documented.replace("0.2.0", NEXT).replace("0.1.0", PREVIOUS);
+        return documented.replace("0.3.0", NEXT).replace("0.2.0", PREVIOUS);
     }
 
     private String logs() {

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A voice call, for which it gives the VPN's users a speed limit and an exit. The call must be answered after each
- * round, and its peer must never see the worker's own address. The previous release has neither feature, so it does
- * nothing in a cluster that may go back to that.
+ * round, and its peer must never see the worker's own address.
  */
 final class CallWorkload implements ChaosWorkload {
 
@@ -46,9 +45,7 @@ final class CallWorkload implements ChaosWorkload {
 
     @Override
     public void start() {
-        if (cluster.mayUpgrade) {
-            return;
-        }
+
         cluster.await("the VPN's last user exists", () -> cluster.api("users/xray"));
         LabHost server = cluster.resolve(TrafficWorkload.VPN_SERVER);
         cluster.traffic.startCallApp("caller", server, PORT);
@@ -116,9 +113,7 @@ final class CallWorkload implements ChaosWorkload {
 
     @Override
     public void assertHealthy(double since) {
-        if (!cluster.mayUpgrade) {
-            assertThat(answeredAt).as("the time of the call's last answer").isGreaterThan(since);
-        }
+        assertThat(answeredAt).as("the time of the call's last answer").isGreaterThan(since);
     }
 
     @Override

@@ -58,7 +58,7 @@ final class ChaosCluster {
     private final Path folder;
 
     /** Whether it stays at the feature level of the previous release. */
-    final boolean mayUpgrade;
+    private final boolean mayUpgrade;
 
     private @Nullable UpgradeLab releases;
 

@@ -33,10 +33,9 @@ final class ChaosTest {
         boolean mayUpgrade = Integer.getInteger("covey.minutes") != null
                 ? seed % 2 == 1
                 : System.getProperty("covey.steps", SHORT_RUN).contains("upgrade");
-        // The kernel enforces a container's disk size only with the newest features (decision 116).
-        String impossible = mayUpgrade ? "hostile-container" : "upgrade";
+
         List<ChaosStep> steps = ChaosStep.all().stream()
-                .filter(step -> !step.name().equals(impossible))
+                .filter(step -> mayUpgrade || !step.name().equals("upgrade"))
                 .toList();
         Supplier<Optional<List<ScheduledStep>>> rounds = rounds(new ChaosSchedule(steps, seed));
         TestMachines.needPodman();

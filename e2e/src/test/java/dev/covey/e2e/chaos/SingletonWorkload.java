@@ -106,9 +106,9 @@ final class SingletonWorkload implements ChaosWorkload {
     }
 
     static void replicateTo(ChaosCluster cluster, LabHost worker) {
-        String interval = cluster.mayUpgrade ? "1m" : "10s";
-        VOLUMES.forEach(volume -> cluster.covey(
-                "volume update %s --replicate-to %s --every %s".formatted(volume, worker.name(), interval)));
+
+        VOLUMES.forEach(volume ->
+                cluster.covey("volume update %s --replicate-to %s --every 10s".formatted(volume, worker.name())));
     }
 
     @Override
@@ -197,9 +197,7 @@ final class SingletonWorkload implements ChaosWorkload {
         runs().forEach(run -> cluster.log("the singleton ran on %s from %.1f to %.1f, from line %d to line %d"
                 .formatted(run.node(), run.started(), run.syncedUpTo(), run.foundLines(), run.syncedLines())));
         checkData();
-        if (!cluster.mayUpgrade) {
-            VOLUMES.forEach(volume -> cluster.coveySlowly("volume verify " + volume));
-        }
+        VOLUMES.forEach(volume -> cluster.coveySlowly("volume verify " + volume));
         afterRecovery(timeline);
         cluster.covey("instance delete %s --yes".formatted(INSTANCE));
         VOLUMES.forEach(volume -> cluster.await(

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Creates a resource of every kind. It runs on a master, with the worker "one", the image
 # /root/web.tar and a masquerade site at 10.77.0.20. Nothing here may expire, because a release's
-# samples hold the result for good.
+# samples hold the result for good. The previous release runs this script too.
 set -euo pipefail
 cd /root
 echo 'the passphrase of the samples' >passphrase
@@ -19,10 +19,7 @@ echo second | covey config put notes/motd.txt -
 
 covey route create europe
 covey splitlist create home --domain bank.example
-# The previous release runs this script too.
-if covey exit list >/dev/null 2>&1; then
-    covey exit create office --proxy socks5://127.0.0.1:1080 --split-list home --when-down direct
-fi
+covey exit create office --proxy socks5://127.0.0.1:1080 --split-list home --when-down direct
 covey inbound create door --node one --port 4443 --masquerade 10.77.0.20:443 --route europe
 covey plan create basic --limit 100GB --reset monthly
 covey user create anna --on-plan basic --route europe --note 'paid in May'
@@ -45,10 +42,8 @@ covey backup repository add local --to /root/guests --on one --passphrase-file p
 covey cluster create shop --image busybox --flavor tiny --min 1 --max 1 --port 8001 \
     --instance-port 80 --health-path /busybox -- httpd -f -p 80 -h /bin
 
-if covey project list >/dev/null 2>&1; then
-    mkdir -p wiki/pages && cp web.tar wiki/ && echo welcome >wiki/pages/index.html
-    printf '%s\n' 'FROM scratch' 'ADD web.tar /' >wiki/Dockerfile
-    echo 'services: {web: {build: ., cpus: 0.1, command: httpd -f -h /www,
-        volumes: ["./pages:/www:ro"]}}' >wiki/compose.yaml
-    covey project deploy -f wiki
-fi
+mkdir -p wiki/pages && cp web.tar wiki/ && echo welcome >wiki/pages/index.html
+printf '%s\n' 'FROM scratch' 'ADD web.tar /' >wiki/Dockerfile
+echo 'services: {web: {build: ., cpus: 0.1, command: httpd -f -h /www,
+    volumes: ["./pages:/www:ro"]}}' >wiki/compose.yaml
+covey project deploy -f wiki

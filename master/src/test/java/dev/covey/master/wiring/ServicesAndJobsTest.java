@@ -125,7 +125,7 @@ final class ServicesAndJobsTest {
                 .contains("SCHEDULE", "report", "30 2 * * *")
                 .doesNotContain("web");
         assertThat(covey("cluster list")).contains("web", "covey job list").doesNotContain("queue", "report");
-        assertThat(covey("cluster list -o json")).contains("web", "queue", "report");
+        assertThat(covey("cluster list -o json")).contains("web").doesNotContain("queue", "report");
         assertThat(covey("job show report")).contains("30 2 * * *").doesNotContain("Scaling");
     }
 
@@ -141,7 +141,7 @@ final class ServicesAndJobsTest {
         covey("job update report --image next --no-wait -- true");
         assertThat(covey("job run report --no-wait")).contains("report-run-1");
         assertThat(covey("job runs report")).contains("report-run-1");
-        assertThat(covey("cluster runs report")).contains("report-run-1");
+
         assertThat(covey("job delete report --plan")).contains("Its volumes are kept.");
         assertThat(covey("job delete report --yes --no-wait")).contains("Job 'report' deleted.");
         assertThat(names("jobs")).isEmpty();
@@ -158,20 +158,14 @@ final class ServicesAndJobsTest {
         assertThat(covey("job --help")).contains("Shows one job.");
         assertThat(covey("service show --help")).contains("Shows one service.", "The service's name or id.");
         assertThat(covey("cluster create --help")).contains("--vpn-route").doesNotContain("--cron", "--volume");
-        covey("cluster create old --image base --cron=@CRON --no-wait");
-        assertThat(names("jobs")).contains("old");
     }
 
     @Test
-    void anExportAppliesWithoutAChangeInEitherForm() throws IOException {
-        String named = covey("export cluster service job");
-        assertThat(named).contains("kind: service", "kind: job").doesNotContain("kind: cluster");
-        String old = covey("export cluster");
-        assertThat(old).contains("kind: cluster", "report").doesNotContain("kind: job");
+    void anExportAppliesWithoutAChange() throws IOException {
+        String yaml = covey("export cluster");
+        assertThat(yaml).contains("kind: service", "kind: job").doesNotContain("kind: cluster");
         assertThat(covey("export job")).contains("report").doesNotContain("web");
-        for (String yaml : List.of(named, old)) {
-            assertThat(apply(yaml, "--prune ").succeeded()).contains("3 unchanged");
-        }
+        assertThat(apply(yaml, "--prune ").succeeded()).contains("3 unchanged");
     }
 
     @Test

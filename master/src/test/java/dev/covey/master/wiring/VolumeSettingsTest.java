@@ -2,11 +2,9 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.VolumeStatus;
-import dev.covey.runtime.resource.TransactionBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,9 +93,7 @@ final class VolumeSettingsTest {
     }
 
     private void createDatabase(String fields) {
-        TransactionBuilder level = new TransactionBuilder(cluster.local.fixture.store.view());
-        FeatureLevel.latest().addTo(level);
-        cluster.seed.commit(level);
+
         List.of("data", "log").forEach(name -> cluster.volume(name, "w1", "w2", VolumeStatus.State.READY));
         cluster.instance(
                 "db",

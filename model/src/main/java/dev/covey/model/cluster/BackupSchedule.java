@@ -2,7 +2,6 @@ package dev.covey.model.cluster;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.SinceLevel;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -24,7 +23,7 @@ public record BackupSchedule(
         int keep,
         SealedSecret passphrase,
         Optional<BucketAccess> access,
-        @SinceLevel(2) Optional<String> mountPoint) {
+        Optional<String> mountPoint) {
 
     /** The prefix of S3 destinations. */
     public static final String BUCKET = "s3://";

@@ -5,7 +5,6 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.Claimant;
@@ -58,7 +57,7 @@ public record OwnClusterSpec(
         Optional<String> timeZone,
         Optional<FailoverSettings> failover,
         Optional<List<String>> operatorAddresses,
-        @SinceLevel(2) Optional<BrandingSettings> branding)
+        Optional<BrandingSettings> branding)
         implements ClusterSpec, Claimant, OwnClusterSpecBuilder.With {
 
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */

@@ -3,7 +3,6 @@ package dev.covey.model.cluster;
 import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
 import java.util.List;
 import java.util.Optional;
@@ -37,10 +36,9 @@ public record WebhookSettings(
         @Setting(byDefault = "[]", option = "--type", label = "TYPE")
         List<String> types,
 
-        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "CHAT")
-        String telegramChat,
+        @Setting(byDefault = "\"\"", label = "CHAT") String telegramChat,
 
-        @SinceLevel(2) @Setting(byDefault = "0", min = 0, max = Integer.MAX_VALUE, label = "ID")
+        @Setting(byDefault = "0", min = 0, max = Integer.MAX_VALUE, label = "ID")
         int telegramTopic) {
     public WebhookSettings {
         types = List.copyOf(types);

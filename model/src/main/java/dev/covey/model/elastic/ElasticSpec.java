@@ -6,7 +6,6 @@ import dev.covey.model.FlattenedFields;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.SharedPorts;
@@ -63,7 +62,7 @@ public record ElasticSpec(
         Optional<Integer> rollbackTo,
         @Setting(byDefault = "{}") JobPolicy jobs,
         @Setting(byDefault = "[]") List<String> aliases,
-        @SinceLevel(2) @Setting(byDefault = "{}") NetworkAccess access)
+        @Setting(byDefault = "{}") NetworkAccess access)
         implements ElasticSpecBuilder.With {
 
     /**

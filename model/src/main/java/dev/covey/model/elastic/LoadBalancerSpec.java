@@ -6,7 +6,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.Claimant;
 import dev.covey.model.claims.SharedPorts;
@@ -47,7 +46,7 @@ public record LoadBalancerSpec(
         Optional<BalancerDrain> drain,
         String predecessor,
         @Setting(byDefault = "false") boolean holdsRequests,
-        @SinceLevel(2) @Setting(byDefault = "[]") List<EarlierCheck> earlierChecks)
+        @Setting(byDefault = "[]") List<EarlierCheck> earlierChecks)
         implements ResourceSpec, Claimant, LoadBalancerSpecBuilder.With {
 
     /**

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * An application that is deployed as a whole, and the resources that it owns (decision 124). Any of them may have been
- * deleted since. Projects need no feature level, because an older release leaves their rows alone.
+ * deleted since.
  *
  * @param source where its files were at the last deploy, such as a host and a directory; empty if that is unknown
  * @param network id of its private network; empty until it has one

@@ -2,7 +2,6 @@ package dev.covey.model.guests;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import java.util.List;
 import java.util.Locale;
 
@@ -21,7 +20,7 @@ public record ContainerPrivileges(
         @Setting(byDefault = "2048", min = 1, max = HIGHEST_PROCESS_LIMIT)
         int maxProcesses,
 
-        @SinceLevel(2) @Setting(byDefault = "[]", option = "--cap-drop", label = "CAPABILITY")
+        @Setting(byDefault = "[]", option = "--cap-drop", label = "CAPABILITY")
         List<String> droppedCapabilities) {
 
     /** Capabilities that Docker or Podman grants by default, and that Covey leaves to a container. */

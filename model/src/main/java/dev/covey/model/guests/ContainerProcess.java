@@ -2,7 +2,6 @@ package dev.covey.model.guests;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.guests.storage.VolumeMount;
 import java.util.List;
@@ -38,19 +37,17 @@ public record ContainerProcess(
         @Setting(byDefault = "[]", option = "--ulimit", label = "NAME=SOFT[:HARD]")
         List<String> ulimits,
 
-        @SinceLevel(2) @Setting(byDefault = "false") boolean init,
-        @SinceLevel(2) @Setting(byDefault = "false") boolean readOnlyRoot,
+        @Setting(byDefault = "false") boolean init,
+        @Setting(byDefault = "false") boolean readOnlyRoot,
 
-        @SinceLevel(2) @Setting(byDefault = "[]", label = "PATH[:OPTIONS]", itemsHaveCommas = true)
+        @Setting(byDefault = "[]", label = "PATH[:OPTIONS]", itemsHaveCommas = true)
         List<String> tmpfs,
 
-        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "NAME")
-        String hostname,
+        @Setting(byDefault = "\"\"", label = "NAME") String hostname,
 
-        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "SIGNAL")
-        String stopSignal,
+        @Setting(byDefault = "\"\"", label = "SIGNAL") String stopSignal,
 
-        @SinceLevel(2) @Setting(byDefault = "false") boolean openStdin) {
+        @Setting(byDefault = "false") boolean openStdin) {
 
     /** Everything as the image says. */
     public static final ContainerProcess DEFAULT =

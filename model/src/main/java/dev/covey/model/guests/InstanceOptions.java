@@ -3,7 +3,6 @@ package dev.covey.model.guests;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.FileMount;
 import dev.covey.model.guests.storage.VolumeMount;
@@ -37,9 +36,9 @@ public record InstanceOptions(
         String sshKey,
         Optional<MachineSettings> machine,
         @Setting(byDefault = "[]") List<PublishedPort> hostPorts,
-        @SinceLevel(2) @Setting(byDefault = "false") boolean disposableDisk,
-        @SinceLevel(2) @Setting(byDefault = "false") boolean protect,
-        @SinceLevel(2) @Setting(byDefault = "[]") List<FileMount> files)
+        @Setting(byDefault = "false") boolean disposableDisk,
+        @Setting(byDefault = "false") boolean protect,
+        @Setting(byDefault = "[]") List<FileMount> files)
         implements InstanceOptionsBuilder.With {
 
     /** The options of an instance that sets none. */

@@ -6,7 +6,6 @@ import dev.covey.model.Copyable;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.guests.storage.DiskBus;
 import java.util.List;
 import java.util.Locale;
@@ -30,11 +29,11 @@ public record MachineSettings(
         Firmware firmware,
         String cpuModel,
         List<String> bridges,
-        @SinceLevel(2) @Setting(byDefault = "[]") List<GuestInterface> interfaces,
-        @SinceLevel(2) @Setting(byDefault = "\"scsi\"") DiskBus diskBus,
-        @SinceLevel(2) @Setting(byDefault = "\"\"") String uuid,
-        @SinceLevel(2) @Setting(byDefault = "false") boolean noCloudInit,
-        @SinceLevel(2) @Setting(byDefault = "\"\"") String restoredFrom)
+        @Setting(byDefault = "[]") List<GuestInterface> interfaces,
+        @Setting(byDefault = "\"scsi\"") DiskBus diskBus,
+        @Setting(byDefault = "\"\"") String uuid,
+        @Setting(byDefault = "false") boolean noCloudInit,
+        @Setting(byDefault = "\"\"") String restoredFrom)
         implements MachineSettingsBuilder.With {
 
     /**

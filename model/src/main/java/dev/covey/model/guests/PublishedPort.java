@@ -2,7 +2,6 @@ package dev.covey.model.guests;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.ClaimedItem;
 import java.util.List;
 
@@ -18,7 +17,7 @@ public record PublishedPort(
         int outside,
         int inside,
         @Setting(byDefault = "\"tcp\"") PortProtocol protocol,
-        @SinceLevel(2) @Setting(byDefault = "\"\"") String address) {
+        @Setting(byDefault = "\"\"") String address) {
     private static final int MAX_PORTS = 32;
 
     /** The transport protocol of a port. */

@@ -2,7 +2,6 @@ package dev.covey.model.guests;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.net.HostPort;
 import java.util.List;
 
@@ -25,8 +24,8 @@ public record SegmentSpec(
         List<Peer> peers,
         List<Neighbour> neighbours,
         List<ClusterService> services,
-        @SinceLevel(2) List<AddressGroup> groups,
-        @SinceLevel(2) List<String> confined)
+        List<AddressGroup> groups,
+        List<String> confined)
         implements ResourceSpec {
 
     /**

@@ -3,7 +3,6 @@ package dev.covey.model.guests;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
-import dev.covey.model.NeedsLevel;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.SealedSecret;
@@ -13,7 +12,6 @@ import dev.covey.model.claims.Claimant;
 import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.storage.FileMount;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +41,7 @@ public record WorkerInstanceSpec(
         Optional<Owner> owner,
         LaunchSettings setting,
         InstanceOptions options)
-        implements InstanceSpec, Claimant, NeedsLevel, WorkerInstanceSpecBuilder.With {
+        implements InstanceSpec, Claimant, WorkerInstanceSpecBuilder.With {
 
     static final int MAX_TEXT_LENGTH = 4096;
     private static final int MAX_ENTRIES = 64;
@@ -131,16 +129,6 @@ public record WorkerInstanceSpec(
     @Override
     public WorkerInstanceSpec running(boolean now) {
         return withRunning(now);
-    }
-
-    @Override
-    public Optional<String> valueOfLevel2() {
-        return environment.size() > MAX_ENTRIES
-                ? Optional.of("more than %d variables".formatted(MAX_ENTRIES))
-                : environment.keySet().stream()
-                        .filter(name -> !name.matches("[A-Za-z_][A-Za-z0-9_]*"))
-                        .min(Comparator.naturalOrder())
-                        .map("the variable name '%s'"::formatted);
     }
 
     /** Returns the ids of the images that it needs: its own, and the archives of its files. */

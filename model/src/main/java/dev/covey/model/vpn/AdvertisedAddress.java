@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
  * @param serverName the TLS server name to ask for; empty for the inbound's
  * @param httpHost the HTTP host to ask for; empty for the server name
  * @param tls whether this address terminates TLS itself, with a certificate of its own
- * @param overrides the values that replace the inbound's settings at this address, by the settings' names; they need
- *     feature level 2
+ * @param overrides the values that replace the inbound's settings at this address, by the settings' names
  */
 public record AdvertisedAddress(
         HostPort at, String serverName, String httpHost, boolean tls, Map<String, String> overrides) {

@@ -3,7 +3,6 @@ package dev.covey.model.vpn;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,29 +26,24 @@ import java.util.Set;
  */
 @Copyable
 public record ConnectionOptions(
-        @SinceLevel(2) @Setting(byDefault = "\"chrome\"", option = "--tls-fingerprint", label = "BROWSER")
+        @Setting(byDefault = "\"chrome\"", option = "--tls-fingerprint", label = "BROWSER")
         String fingerprint,
 
-        @SinceLevel(2) @Setting(byDefault = "[]", label = "PROTOCOL")
-        List<String> alpn,
+        @Setting(byDefault = "[]", label = "PROTOCOL") List<String> alpn,
 
-        @SinceLevel(2) @Setting(byDefault = "0", min = 0, max = ConnectionOptions.MAX_MULTIPLEX)
+        @Setting(byDefault = "0", min = 0, max = ConnectionOptions.MAX_MULTIPLEX)
         int multiplex,
 
-        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "BYTES,DELAY")
-        String fragment,
+        @Setting(byDefault = "\"\"", label = "BYTES,DELAY") String fragment,
 
-        @SinceLevel(2) @Setting(byDefault = "\"auto\"", label = "MODE")
-        String xhttpMode,
+        @Setting(byDefault = "\"auto\"", label = "MODE") String xhttpMode,
 
-        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "BYTES")
-        String xhttpPadding,
+        @Setting(byDefault = "\"\"", label = "BYTES") String xhttpPadding,
 
-        @SinceLevel(2) @Setting(byDefault = "[]", label = "NAME=VALUE", itemsHaveCommas = true)
+        @Setting(byDefault = "[]", label = "NAME=VALUE", itemsHaveCommas = true)
         List<String> xhttpExtra,
 
-        @SinceLevel(2) @Setting(byDefault = "\"\"", label = "KEY")
-        String salamander)
+        @Setting(byDefault = "\"\"", label = "KEY") String salamander)
         implements ConnectionOptionsBuilder.With {
     /** What the API shows in place of a Salamander key. */
     public static final String HIDDEN = "(hidden)";

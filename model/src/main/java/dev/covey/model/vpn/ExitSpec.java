@@ -3,7 +3,6 @@ package dev.covey.model.vpn;
 import dev.covey.model.Copyable;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.SealedSecret;
-import dev.covey.model.SinceLevel;
 import java.util.Optional;
 
 /**
@@ -13,7 +12,6 @@ import java.util.Optional;
  * @param secret the proxy's password or the configuration of WireGuard
  * @param wireguardPeer the endpoint in that configuration; empty for the other types of exit
  */
-@SinceLevel(2)
 @Copyable
 public record ExitSpec(ExitSettings settings, Optional<SealedSecret> secret, String wireguardPeer)
         implements ResourceSpec, ExitSpecBuilder.With {}

@@ -3,7 +3,6 @@ package dev.covey.model.vpn;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,10 +18,10 @@ import java.util.stream.Stream;
  */
 @Copyable
 public record InboundListing(
-        @SinceLevel(2) @Setting(byDefault = "true") boolean listed,
-        @SinceLevel(2) @Setting(byDefault = "\"\"") String displayName,
+        @Setting(byDefault = "true") boolean listed,
+        @Setting(byDefault = "\"\"") String displayName,
 
-        @SinceLevel(2) @Setting(byDefault = "0", min = 0, max = InboundListing.MAX_POSITION)
+        @Setting(byDefault = "0", min = 0, max = InboundListing.MAX_POSITION)
         int position)
         implements InboundListingBuilder.With {
     /** The last place. */

@@ -2,7 +2,6 @@ package dev.covey.model.vpn;
 
 import dev.covey.model.OpenEnum;
 import dev.covey.model.ResourceStatus;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.StateEnum;
 import java.util.Optional;
 
@@ -37,7 +36,6 @@ public record InboundStatus(State state, String why, long observedGeneration, Op
         /** The worker of a later hop is drained or in maintenance. */
         HOP_DRAINED,
         /** Its worker, or that of a later hop, has used up its monthly traffic quota. */
-        @SinceLevel(2)
         OVER_QUOTA,
         /** Probes fail, but too few witnesses agree; it stays active. */
         SUSPECT

@@ -2,7 +2,6 @@ package dev.covey.model.vpn;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -55,7 +54,6 @@ public record ProtocolStack(
         TROJAN,
         SHADOWSOCKS,
         VMESS,
-        @SinceLevel(2)
         HYSTERIA2
     }
 
@@ -66,7 +64,6 @@ public record ProtocolStack(
         GRPC,
         WS,
         HTTPUPGRADE,
-        @SinceLevel(2)
         QUIC;
 
         /** Whether a connection starts as an HTTP/1.1 request for the path. */

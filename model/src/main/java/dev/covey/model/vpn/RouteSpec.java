@@ -2,7 +2,6 @@ package dev.covey.model.vpn;
 
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.cluster.access.ResellerVisible;
 
 /**
@@ -34,7 +33,6 @@ public record RouteSpec(
         LEAST_LOADED,
         ROUND_ROBIN,
         /** Users get every location. Only inbounds with the same display name and position share their users. */
-        @SinceLevel(2)
         ALL
     }
 }

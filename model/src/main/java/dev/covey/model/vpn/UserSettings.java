@@ -3,7 +3,6 @@ package dev.covey.model.vpn;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.model.cluster.access.ResetSchedule;
@@ -65,7 +64,7 @@ public record UserSettings(
         @Setting(min = 0, max = UserSettings.MAX_DEVICES, label = "N")
         Optional<Integer> addressLimit,
 
-        @SinceLevel(2) @Setting(min = 0, max = UserSettings.MAX_MBPS, option = "--speed-limit", label = "MBPS")
+        @Setting(min = 0, max = UserSettings.MAX_MBPS, option = "--speed-limit", label = "MBPS")
         Optional<Integer> speedLimitMbps)
         implements UserSettingsBuilder.With {
 

@@ -7,7 +7,7 @@ import dev.covey.wire.v1.NodeRequestInput;
 import dev.covey.wire.v1.UpgradeReport;
 import io.grpc.stub.CallStreamObserver;
 
-/** Answers the question about versions for every node: it runs 0.2.0 and has kept 0.1.9. Thread-safe. */
+/** Answers the question about versions for every node: it runs 0.3.0 and has kept 0.2.9. Thread-safe. */
 final class UpgradeReplies extends CallStreamObserver<NodeRequestInput> {
 
     private UpgradeReplies() {}
@@ -16,7 +16,7 @@ final class UpgradeReplies extends CallStreamObserver<NodeRequestInput> {
     static BlockingBidiStream<NodeReply, NodeRequestInput> to(NodeRequest request) {
         UpgradeReport.Builder report = UpgradeReport.newBuilder()
                 .setVersion("0.3.0")
-                .setPreviousVersion("0.1.9")
+                .setPreviousVersion("0.2.9")
                 .setArchitecture("amd64");
         var stream = new BlockingBidiStream<NodeReply, NodeRequestInput>(new UpgradeReplies());
         var node = stream.observer();

@@ -279,9 +279,7 @@ public final class OutgoingMigration implements AutoCloseable {
     private long compare(VolumeItem volume, BlockSync.Progress progress) throws IOException {
         try (TransferChannel channel = open(volumeRequest(volume))) {
             try {
-                if (channel.lastReply().getTakesChanges()) {
-                    unsent.put(volume.getId(), sender.volumes().follow(volume));
-                }
+                unsent.put(volume.getId(), sender.volumes().follow(volume));
             } catch (UnknownChangesException e) {
                 // The next pass compares everything again.
             }

@@ -57,6 +57,9 @@ final class OutgoingUpdate implements Closeable {
      */
     long send(List<ChangeTracker.Cursor> cursors, WritePause pause) throws IOException {
         List<ReplicaContent> replicas = channel.lastReply().getReplicasList();
+        if (replicas.size() != volumes.size()) {
+            throw new IOException("The other worker has not described each replica.");
+        }
         for (VolumeItem volume : volumes) {
             ReplicaContent replica = replicas.get(parts.size());
             if (replica.getSize() != volume.getSize()) {

@@ -174,10 +174,7 @@ record VolumeRecords(Path directory) {
         return directory.resolve("ranges");
     }
 
-    /**
-     * Begins to collect a replica's update. The journal itself is one byte, which stands for the file of ranges.
-     * Release 0.1.0 deletes such a journal, so ranges from before a downgrade are never applied after it.
-     */
+    /** Begins to collect a replica's update. The journal itself is one byte, which stands for the file of ranges. */
     RangeStream beginJournal() throws IOException {
         Files.write(incomingJournal(), new byte[1]);
         return new RangeStream(new DataOutputStream(

@@ -319,39 +319,23 @@ public final class VolumeReplicator {
                 }
                 TransferChannel channel =
                         open.add(open(through, request(volumes).setIncremental(true)));
-                return channel.lastReply().getReplicasCount() == volumes.size()
-                        ? open.add(new OutgoingUpdate(store, volumes, channel, progress))
-                                .send(cursors, pause)
-                        : sendSnapshots(volumes, channel, through, progress);
+                return open.add(new OutgoingUpdate(store, volumes, channel, progress))
+                        .send(cursors, pause);
             }
         }
 
+        /** Compares entire snapshots. */
         private long sendSnapshots(Connector through, BlockSync.Progress progress) throws IOException {
-            try (TransferChannel channel = open(through, request(group.volumes()))) {
-                return sendSnapshots(group.volumes(), channel, through, progress);
-            }
-        }
-
-        /** Compares entire snapshots. A worker of release 0.1.0 takes one volume on each connection. */
-        private long sendSnapshots(
-                List<VolumeItem> volumes, TransferChannel channel, Connector through, BlockSync.Progress progress)
-                throws IOException {
-            int taken = channel.lastReply().getTakesFurtherVolumes() ? volumes.size() : 1;
-            long sent = 0;
-            try (VolumeStore.TemporarySnapshot snapshot =
-                    store.temporarySnapshot(volumes.subList(0, taken), SnapshotMoment.ALONE)) {
+            try (TransferChannel channel = open(through, request(group.volumes()));
+                    VolumeStore.TemporarySnapshot snapshot =
+                            store.temporarySnapshot(group.volumes(), SnapshotMoment.ALONE)) {
+                long sent = 0;
                 for (VolumeItem volume : snapshot.volumes()) {
                     store.changes(volume).dropVersions();
                     sent += BlockSync.send(snapshot.path(volume), volume.getSize(), channel, progress);
                 }
+                return sent;
             }
-            List<VolumeItem> left = volumes.subList(taken, volumes.size());
-            if (!left.isEmpty()) {
-                try (TransferChannel next = open(through, request(left))) {
-                    sent += sendSnapshots(left, next, through, progress);
-                }
-            }
-            return sent;
         }
 
         @Override

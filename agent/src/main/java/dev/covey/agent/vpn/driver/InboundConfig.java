@@ -181,7 +181,7 @@ public record InboundConfig(
                 ? List.of(site, localSite, privateKey, shortIds, serverNames, certificate)
                 : List.of();
         List<Object> all = new ArrayList<>(List.of(stack, port, sniffing, placement, handshake));
-        // Settings that 0.1.0 lacks count only where they are used, so that an upgrade replaces no other listener.
+        // A running core keeps this hash across upgrades. So later settings count only where they are used.
         all.addAll(options.xhttpForServer());
         if (!options.salamander().isEmpty()) {
             all.add(options.salamander());

@@ -158,22 +158,6 @@ final class ReplicationTest extends ReplicationFixture {
     }
 
     @Test
-    void aWorkerOfTheFirstReleaseGetsTheVolumesInTurn() throws IOException {
-        handler = (_, request, channel) -> {
-            channel.reply("");
-            BlockSync.receive(
-                    b.path(volume(request.getSubject()).build()),
-                    BlockSync.acceptSize(channel, 1, Long.MAX_VALUE),
-                    channel);
-            b.records(request.getSubject()).dated(millis);
-            channel.reply("");
-        };
-        replicate(1);
-
-        assertReplicasAreFrom(1);
-    }
-
-    @Test
     void aWorkerThatShutsDownWaitsForTheLastReplicationOfAnother() {
         FakeClock clock = new FakeClock();
         ShutdownNotices ofB = new ShutdownNotices(onB, this::open, clock, tasks);

@@ -10,7 +10,6 @@ import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.OperationFollower;
-import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.command.cluster.BrandingOptions;
 import dev.covey.cli.command.cluster.ClusterDeleteCommand;
 import dev.covey.cli.command.cluster.ClusterLinkOptions;
@@ -58,16 +57,14 @@ public final class ClusterCommands {
                         .text("SEEN", seen(cluster))
                         .text("ID", cluster.id()));
         Api.ClusterList all = Api.ClusterList.of(options.client().list(ApiClient.CLUSTERS));
-        // Scripts find everything in the document, as they did before there were services and jobs.
-        boolean hides = !options.output().isMachineReadable()
-                && all.items().stream().anyMatch(ClusterCommands::isOnlyApplication);
+        boolean hides = all.items().stream().anyMatch(ClusterCommands::isOnlyApplication);
         if (hides) {
             all.items(all.items().stream()
                     .filter(each -> !isOnlyApplication(each))
                     .toList());
         }
         options.output().list(all, table, "There are no clusters.");
-        if (hides) {
+        if (hides && !options.output().isMachineReadable()) {
             options.output().note("For services and jobs, see 'covey service list' and 'covey job list'.");
         }
     }
@@ -196,30 +193,6 @@ public final class ClusterCommands {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
         ElasticClient.ofCluster(options, cluster).history();
-    }
-
-    @Command(
-            name = "run",
-            hidden = true,
-            description = "Runs a command once in a new container of an elastic cluster, and exits with its exit code.")
-    int run(
-            @Mixin GlobalOptions options,
-            @Mixin WaitOptions waiting,
-            @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
-            @Parameters(
-                            index = "1..*",
-                            paramLabel = "COMMAND",
-                            description = "The program and its arguments. Defaults to a job's own command.")
-                    @Nullable
-                    List<String> command) {
-        return ElasticClient.ofCluster(options, cluster).run(waiting, command, clock);
-    }
-
-    @Command(name = "runs", hidden = true, description = "Lists the latest runs of an elastic cluster's commands.")
-    void runs(
-            @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
-        ElasticClient.ofCluster(options, cluster).runs();
     }
 
     @Command(name = "logs", description = "Prints an elastic cluster's instance logs and access log.")

@@ -69,7 +69,7 @@ abstract class ElasticOptions {
     }
 
     /** Adds the hand-written options that only some of the commands have. */
-    abstract void addOwn(Api.UpdateClusterRequest body, GlobalOptions global);
+    void addOwn(Api.UpdateClusterRequest body, GlobalOptions global) {}
 
     private static void addVolumes(
             Api.UpdateClusterRequest body, GlobalOptions global, @Nullable List<String> volumes) {
@@ -138,35 +138,10 @@ abstract class ElasticOptions {
         }
     }
 
-    /** All options. The help hides those that only stateful services and jobs need. */
+    /** The options of an elastic cluster. It lacks those that only stateful services and jobs need. */
     static final class OfCluster extends ElasticOptions {
-        @ApiField({"volumes", "volumes.volume", "volumes.path", "volumes.readOnly"})
-        @Option(
-                names = "--volume",
-                hidden = true,
-                paramLabel = "VOLUME:PATH[:ro]",
-                description = "Mount a volume, which makes the service stateful. Replaces all volumes; '' for none.")
-        @Nullable
-        List<String> volumes;
-
-        @ApiField({"hostPorts", "ports.address", "ports.inside", "ports.outside"})
-        @Option(
-                names = "--host-port",
-                hidden = true,
-                paramLabel = PortArguments.LABEL,
-                description =
-                        "Publish port IN as port OUT on the instance's worker, which makes the service stateful. Replaces all host ports; '' for none.")
-        @Nullable
-        List<String> hostPorts;
-
         OfCluster() {
             super(SettingOptions.forUpdateOf("cluster", "job", "cron", "runTimeoutSeconds", "stateful", "together"));
-        }
-
-        @Override
-        void addOwn(Api.UpdateClusterRequest body, GlobalOptions global) {
-            addVolumes(body, global, volumes);
-            addHostPorts(body, hostPorts);
         }
     }
 }

@@ -59,7 +59,7 @@ final class TableColumnsTest {
             node top @ CLIENT
             user addresses
             cluster history shop | CHANGES
-            cluster runs shop
+            service runs shop
             cluster simulate shop --load 0:1.5 --load 20:6
             cluster delete shop --plan
             config ls notes

@@ -265,7 +265,7 @@ final class DeployTest {
         VpnTestCluster.until(
                 "the engine's volume is deleted",
                 () -> worker.run("podman volume ls -q").isBlank());
-        assertThat(covey("cluster run app-report -- cat /files/new")).isEqualTo("upload\nexit 0\n");
+        assertThat(covey("job run app-report -- cat /files/new")).isEqualTo("upload\nexit 0\n");
     }
 
     /** The client keeps its source port, and the container gets another address in each start. */

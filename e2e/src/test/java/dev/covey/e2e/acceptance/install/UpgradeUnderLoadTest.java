@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three masters and two workers with every kind of resource go from the previous release to this build and back, while
- * clients write, download through the VPN and send HTTP requests. A volume is replicated at each step, and this build
- * adopts a Compose project on the way.
+ * clients write, download through the VPN and send HTTP requests. A volume is replicated at each step, and both
+ * versions deploy one Compose project.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -99,7 +99,7 @@ final class UpgradeUnderLoadTest {
             project.create();
             mixVersions();
             step(NEXT, writer, () -> lab.runDocumented(master, "--plan"));
-            project.adopt();
+            project.repeat();
             project.change("second");
             step(PREVIOUS, writer, () -> lab.runDocumented(master, "upgrade --back"));
             project.assertRunsOn();

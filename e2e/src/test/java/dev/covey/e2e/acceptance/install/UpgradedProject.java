@@ -9,10 +9,7 @@ import dev.covey.e2e.acceptance.VpnTestCluster;
 import dev.covey.e2e.lab.LabHost;
 import java.util.List;
 
-/**
- * A Compose file that both the previous release and this build apply. It has what the two read differently: a mounted
- * file of one line, host names, and no {@code restart}.
- */
+/** A Compose project that the previous release and this build deploy in turn. */
 final class UpgradedProject {
 
     /** The last argument of the project's processes, as a pattern for pgrep that does not match its own shell. */
@@ -68,10 +65,8 @@ final class UpgradedProject {
         assertRunsOn();
     }
 
-    /** Applies the same file with this build, which makes a project of it without a restart. */
-    void adopt() {
-        assertThat(TestMachines.asked(master, "upgrade").path("featureLevel").asInt())
-                .isEqualTo(1);
+    /** Applies the same file with this build, which restarts nothing. */
+    void repeat() {
         apply(motd);
         assertThat(TestMachines.asked(master, "projects/notes").path("services"))
                 .extracting(service -> service.path("name").asString())

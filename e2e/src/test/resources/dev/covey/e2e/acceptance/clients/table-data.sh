@@ -43,7 +43,7 @@ covey instance domain add blog www.example.org --port 80 --cert site.crt --key s
     --redirect-to blog.example.org
 covey cluster create shop --image web --flavor small --min 1 --max 2 --port 8000 \
     --instance-port 80 --health-path /busybox -- httpd -f -p 80 -h /bin
-covey cluster run shop -- sh -c 'exit 0'
+covey service run shop -- sh -c 'exit 0'
 covey backup repository add local --to /root/guests --on one --passphrase-file passphrase
 covey backup instance save blog
 covey backup repository schedule local --every 6h

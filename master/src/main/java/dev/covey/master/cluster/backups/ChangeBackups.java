@@ -4,7 +4,6 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -69,10 +68,8 @@ public record ChangeBackups(String cluster, Settings settings, Optional<String> 
     @Override
     public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.OWN_CLUSTER, cluster);
-        // Until an upgrade is finalized, only fstab says what must be mounted.
-        boolean recordsMounts = FeatureLevel.isKnownToReach(context.resources().view(), 2);
-        BackupSchedule schedule = schedule(
-                old.spec().backups(), old.key().specRow(), context.now(), mountPoint.filter(_ -> recordsMounts));
+
+        BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), context.now());
         OwnClusterSpec spec = old.spec().with(schedule);
         return CommandPlan.of(
                 context.newTransaction().update(old, spec),
@@ -80,8 +77,7 @@ public record ChangeBackups(String cluster, Settings settings, Optional<String> 
                 "to %s every %d h".formatted(schedule.to(), schedule.everyHours()));
     }
 
-    private BackupSchedule schedule(
-            Optional<BackupSchedule> was, String row, Instant now, Optional<String> newMountPoint) {
+    private BackupSchedule schedule(Optional<BackupSchedule> was, String row, Instant now) {
         String to = settings.to().or(() -> was.map(BackupSchedule::to)).orElseThrow(() -> no("to"));
         SealedSecret passphrase = settings.passphrase()
                 .map(text -> sealed(row, text))
@@ -99,7 +95,7 @@ public record ChangeBackups(String cluster, Settings settings, Optional<String> 
                 settings.keep().or(() -> was.map(BackupSchedule::keep)).orElse(WEEK),
                 passphrase,
                 access,
-                settings.to().isPresent() ? newMountPoint : was.flatMap(BackupSchedule::mountPoint));
+                settings.to().isPresent() ? mountPoint : was.flatMap(BackupSchedule::mountPoint));
     }
 
     private SealedSecret sealed(String row, String passphrase) {

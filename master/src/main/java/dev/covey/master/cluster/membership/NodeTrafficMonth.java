@@ -2,7 +2,6 @@ package dev.covey.master.cluster.membership;
 
 import dev.covey.master.cluster.administrators.QuotaPeriod;
 import dev.covey.master.platform.metrics.UplinkCounters;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
@@ -15,7 +14,6 @@ import java.util.Optional;
  * @param counted the last reading that the sums include; absent before the first
  * @param resetsAt the end of the month, in cluster time
  */
-@SinceLevel(2)
 @StoredAt(NodeTrafficMonth.PREFIX)
 public record NodeTrafficMonth(
         long receivedBytes,

@@ -5,7 +5,6 @@ import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.balancers.BalancerReplicas;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.elastic.control.ElasticController.OwnedResources;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
@@ -71,11 +70,9 @@ record LoadBalancerPlanner(
                 .reconcile(cluster.id(), cluster.name(), all.balancers(), on);
     }
 
-    /** An instance is checked as its own version demands. The agents of release 0.1.0 cannot do that. */
+    /** An instance is checked as its own version demands. */
     private List<EarlierCheck> earlierChecks(ElasticSpec spec, HealthCheck current, Set<String> gone) {
-        if (!FeatureLevel.isKnownToReach(resources.view(), 2)) {
-            return List.of();
-        }
+
         Map<Integer, List<String>> byVersion = all.members().stream()
                 .filter(member -> !gone.contains(member.id()))
                 .sorted(Comparator.comparing(Resource::id))

@@ -14,7 +14,6 @@ import dev.covey.master.guests.backups.RepositoryArchives;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.StoredAt;
@@ -235,7 +234,7 @@ public record ProjectBackupJob(JobDependencies jobs) implements OperationJob {
                             "backup_failed", "Service '%s' has no instance.".formatted(part.service())));
             return InstanceManifest.source(resources, member.id(), jobs.seals());
         }
-        FeatureLevel.of(resources.view()).require(2, "Backing up a project");
+
         var source =
                 ArchiveRequest.InstanceSource.newBuilder().setManifest("{}").setSparse(true);
         for (SavedVolume volume : part.volumes()) {

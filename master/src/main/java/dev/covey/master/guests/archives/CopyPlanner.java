@@ -11,7 +11,6 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -138,10 +137,7 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
         if (clone || manifest.twinIn(context.resources()).isPresent()) {
             return machine.withNewIdentity(id);
         }
-        return FeatureLevel.isKnownToReach(context.resources().view(), 2)
-                ? machine.withRestoredFrom(
-                        machine.identityFor(manifest.instance().orElse("")))
-                : machine;
+        return machine.withRestoredFrom(machine.identityFor(manifest.instance().orElse("")));
     }
 
     Command createInstance(InstanceManifest manifest, boolean clone, boolean running, StoreSealer seals) {

@@ -6,7 +6,6 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
@@ -162,7 +161,7 @@ public record InstanceManifest(
                 .setId(instance.id())
                 .setOwnDiskHasData(
                         new OwnDiskData(resources, instance).describe().isPresent())
-                .setSparse(FeatureLevel.isKnownToReach(resources.view(), 2));
+                .setSparse(true);
         List<Disk> disks = new ArrayList<>();
         for (VolumeMount mount : instance.spec().options().volumes()) {
             var volume = resources.require(GuestKinds.VOLUME, mount.volume());

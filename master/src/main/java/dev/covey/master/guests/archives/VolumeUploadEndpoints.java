@@ -22,7 +22,6 @@ import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.requests.NodeRequestBroker;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Problem;
@@ -132,7 +131,7 @@ public record VolumeUploadEndpoints(CommandExecutor executor, NodeRequestBroker 
         return new KindCommand(GuestKinds.VOLUME, "upload", context -> {
             context.actor().require(TokenScope.Verb.CREATE, GuestKinds.VOLUME.plural());
             Resources resources = context.resources();
-            FeatureLevel.of(resources.view()).require(2, "An upload to a volume");
+
             FieldChecks.name("name", request.name());
             String pool = request.pool()
                     .map(name -> resources.find(GuestKinds.POOL, name).id())
@@ -149,7 +148,7 @@ public record VolumeUploadEndpoints(CommandExecutor executor, NodeRequestBroker 
             VolumeRoom.require(resources, spec, node, spec.bytes());
             builder.create(
                     ResourceMeta.first(id, request.name(), context.now()),
-                    PlacedVolume.untrusted(resources, spec).filledBy(VolumeSpec.UPLOAD));
+                    spec.markedUntrusted().filledBy(VolumeSpec.UPLOAD));
             return CommandPlan.of(builder, new Key(GuestKinds.VOLUME, id), "name " + request.name());
         });
     }

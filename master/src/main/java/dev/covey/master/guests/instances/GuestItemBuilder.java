@@ -6,7 +6,6 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.PlacedItem;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Key;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -322,8 +321,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setCpuMillis(size.cpuMillis())
                 .setMemoryBytes(size.memoryBytes())
                 .setDiskBytes(size.diskBytes())
-                .setOwnFileSystem(size.diskBytes() > 0
-                        && FeatureLevel.of(resources.view()).number() >= 2)
+                .setOwnFileSystem(size.diskBytes() > 0)
                 .addAllCapabilities(spec.setting().privileges().capabilities())
                 .addAllDroppedCapabilities(spec.setting().privileges().droppedCapabilities())
                 .setMaxProcesses(spec.setting().privileges().maxProcesses())

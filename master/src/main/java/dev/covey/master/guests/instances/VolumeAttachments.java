@@ -5,7 +5,6 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
@@ -207,9 +206,6 @@ public final class VolumeAttachments {
             requireUnshared(resources, volume, id);
         } else if (instance.kind() == InstanceClass.SINGLETON) {
             requireNoCluster(resources, volume);
-            if (!volume.usersBeside(resources, id).isEmpty()) {
-                FeatureLevel.of(resources.view()).require(2, "A singleton that shares a volume");
-            }
         }
     }
 

@@ -7,7 +7,6 @@ import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.guests.volumes.VolumeChecks;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -105,9 +104,7 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
                                         .isEmpty()))
                 .distinct()
                 .toList();
-        return nodes.size() == 1 && FeatureLevel.isKnownToReach(resources.view(), 2)
-                ? nodes.getFirst()
-                : Optional.empty();
+        return nodes.size() == 1 ? nodes.getFirst() : Optional.empty();
     }
 
     private String requireMovable() {

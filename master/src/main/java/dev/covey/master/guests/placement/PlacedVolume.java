@@ -1,6 +1,5 @@
 package dev.covey.master.guests.placement;
 
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
@@ -223,13 +222,6 @@ public record PlacedVolume(
     public VolumeSpec markIfUntrusted(Resources resources, VolumeSpec next) {
         boolean ofMachine = users(resources).stream()
                 .anyMatch(user -> user.spec().options().machine().isPresent());
-        return ofMachine || spec().untrusted().isPresent() ? untrusted(resources, next) : next;
-    }
-
-    /**
-     * Marks a volume whose file system anybody can have made. Until the upgrade from 0.1.0 is final, there is no mark.
-     */
-    public static VolumeSpec untrusted(Resources resources, VolumeSpec spec) {
-        return FeatureLevel.isKnownToReach(resources.view(), 2) ? spec.withUntrusted(Optional.of(true)) : spec;
+        return ofMachine || spec().untrusted().isPresent() ? next.markedUntrusted() : next;
     }
 }

@@ -1,6 +1,5 @@
 package dev.covey.master.guests.placement;
 
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
@@ -187,14 +186,10 @@ public final class VolumeStatusPlanner {
         }
     }
 
-    /**
-     * A singleton stops when its lease runs out, so the hours in which no master ran are no lost writes. Masters below
-     * feature level 2 may have led without keeping the stored contact current.
-     */
+    /** A singleton stops when its lease runs out, so the hours in which no master ran are no lost writes. */
     private Instant lastPossibleWrite(PlacedVolume volume) {
         String node = volume.location().node();
         return VolumeContact.of(resources.view(), volume)
-                .filter(_ -> FeatureLevel.isKnownToReach(resources.view(), 2))
                 .map(contact -> contact.heardAt().plus(VolumeContact.PRECISION))
                 .map(stored ->
                         fencing.lastContact(node).filter(stored::isBefore).orElse(stored))

@@ -4,7 +4,6 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -33,10 +32,7 @@ record StartVolumeAction(String id, VolumeAction what, VolumeAction.Parameters a
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
         boolean ofInstance = asked.instance().isPresent();
-        if (ofInstance || what == VolumeAction.VERIFY) {
-            FeatureLevel.of(resources.view())
-                    .require(2, ofInstance ? "A snapshot of an instance" : "Verifying a replica");
-        }
+
         Resource<?, ?> subject = ofInstance
                 ? resources.find(GuestKinds.WORKER_INSTANCE, asked.instance().get())
                 : resources.find(GuestKinds.VOLUME, asked.volume());

@@ -52,7 +52,7 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
         VolumeRoom.require(resources, spec, node, spec.bytes());
         var volume =
                 PlacedVolume.of(resources, new Resource<>(GuestKinds.VOLUME, write.meta(), spec, Optional.empty(), 0));
-        return (settings.image().isEmpty() ? spec : PlacedVolume.untrusted(resources, spec))
+        return (settings.image().isEmpty() ? spec : spec.markedUntrusted())
                 .withReplication(replication(volume, settings, write));
     }
 

@@ -1,6 +1,5 @@
 package dev.covey.master.platform.version;
 
-import dev.covey.model.NeedsLevel;
 import dev.covey.model.SinceLevel;
 import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.json.EnumNames;
@@ -55,9 +54,7 @@ public final class FeatureGuard {
 
     private static void checkFields(StoreView view, String name, Record record) {
         require(view, record.getClass(), name);
-        if (record instanceof NeedsLevel values) {
-            values.valueOfLevel2().ifPresent(what -> FeatureLevel.of(view).require(2, "Using " + what));
-        }
+
         for (RecordComponent field : record.getClass().getRecordComponents()) {
             Object value = valueOf(field, record);
             if (field.isAnnotationPresent(SinceLevel.class) && !FieldDefaults.isDefault(field, value)) {

@@ -7,7 +7,6 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.vpn.devices.DeviceInfo;
 import dev.covey.master.vpn.devices.UserDevices;
 import dev.covey.model.FieldChecks;
@@ -19,7 +18,6 @@ import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
 import dev.covey.model.vpn.ImportedAccount;
 import dev.covey.model.vpn.PanelSpec;
-import dev.covey.model.vpn.ProtocolStack;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
@@ -195,10 +193,7 @@ final class UserImport {
     private List<ImportedSecret> secrets() {
         Map<String, ImportedSecret> merged = new TreeMap<>();
         for (ImportedSecret given : request.secrets().orElse(List.of())) {
-            if (given.protocol() == ProtocolStack.Protocol.HYSTERIA2) {
-                // The guard of feature levels does not see sealed data.
-                FeatureLevel.of(resources.view()).require(2, "Importing a secret of Hysteria2");
-            }
+
             merged.merge(
                     given.identity() + " " + given.flow().orElse(""),
                     given.on(given.routes().stream()

@@ -8,7 +8,6 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.platform.kinds.WriteRequest;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.ProblemException;
@@ -201,10 +200,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                 "salamander",
                 "must be the key itself. Leave it out to keep the key.");
         PortSharingCheck.check(settings, change);
-        if (settings.advertised().stream()
-                .anyMatch(address -> !address.overrides().isEmpty())) {
-            FeatureLevel.of(resources.view()).require(2, "Overriding a setting for one advertised address");
-        }
+
         if (old.isEmpty()) {
             requireWorker(resources.require(CoreKinds.NODE, settings.node()));
         }

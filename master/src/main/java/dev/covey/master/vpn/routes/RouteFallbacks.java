@@ -6,7 +6,6 @@ import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.vpn.inbounds.InboundKind;
 import dev.covey.master.vpn.inbounds.PortSharingCheck;
 import dev.covey.master.vpn.inbounds.ProtocolDefaults;
@@ -129,7 +128,7 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds, 
         ProtocolStack stack = stack(request, original);
         ObjectNode fields = Json.tree(first);
         fields.setAll(Json.tree(stack).put("fallback", true).put("hopPort", 0));
-        fields.setAll(Json.tree(options(first, resources)));
+        fields.setAll(Json.tree(options(first)));
         first.advertise().stream().map(AdvertisedAddress::withoutOptions).forEach(fields.putArray("advertise")::add);
         if (stack.security() != first.stack().security() || request.masquerade().isPresent()) {
             FieldChecks.require(
@@ -169,11 +168,9 @@ public record RouteFallbacks(ResourceKind<InboundSpec, InboundStatus> inbounds, 
     }
 
     /** A censor who blocks the inbound's TLS fingerprint must not hit the fallback too. */
-    private static ConnectionOptions options(InboundSettings first, Resources resources) {
-        return FeatureLevel.of(resources.view()).number() < 2
-                ? ConnectionOptions.DEFAULT
-                : ConnectionOptions.DEFAULT.withFingerprint(
-                        first.connection().fingerprint().equals("firefox") ? "safari" : "firefox");
+    private static ConnectionOptions options(InboundSettings first) {
+        return ConnectionOptions.DEFAULT.withFingerprint(
+                first.connection().fingerprint().equals("firefox") ? "safari" : "firefox");
     }
 
     /** Censors also block single ports. A relay, an own site and a shared certificate depend on the port, though. */

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param page whether it gets the web page
  * @param device absent unless it sent an id and gets an app's format
- * @param address absent without a Host header, and from nodes of 0.1.0
+ * @param address absent without a Host header
  */
 public record SubscriptionClient(boolean page, Optional<DeviceInfo> device, Optional<FetchAddress> address) {
     /** An app that sends no device id. */

@@ -8,8 +8,8 @@ import dev.covey.model.language.MessageCatalog;
 import java.util.Optional;
 
 /**
- * Builds the messages that apps show instead of servers, such as "expired". A profile holds its notice in English,
- * which is what workers of 0.1.0 show. The node that answers the client translates the notice.
+ * Builds the messages that apps show instead of servers, such as "expired". A profile holds its notice in English. The
+ * node that answers the client translates the notice.
  */
 final class SubscriptionNotices {
     /** The user may use the service, but no server works. */

@@ -3,7 +3,6 @@ package dev.covey.master.cluster.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.ProblemException;
@@ -115,16 +114,6 @@ final class TelegramTest {
                                 .text())
                         .contains(reason)
                         .doesNotContain(KEY));
-    }
-
-    @Test
-    void aChatNeedsFeatureLevel2AndOtherWebhooksDoNot() {
-        new ResourceSeeder(fixture.store).commit(new TransactionBuilder(fixture.store.view()).delete(FeatureLevel.ROW));
-        String plain = "POST webhooks {'name': 'b', 'url': 'https://example.org', 'secret': 'whsec_%s'}"
-                .formatted("A".repeat(32));
-
-        assertThat(root.send("PATCH webhooks/ops {'telegramChat': '5'}").code()).isEqualTo("feature_level");
-        assertThat(root.send(plain).status()).isEqualTo(201);
     }
 
     @Test

@@ -3,9 +3,7 @@ package dev.covey.master.elastic.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.elastic.clusters.RollBackElasticCluster;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.elastic.RolloutPolicy;
-import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,9 +21,7 @@ final class VersionedHealthCheckTest {
 
     @BeforeEach
     void serve() {
-        TransactionBuilder level = new TransactionBuilder(web.bench.store.view());
-        FeatureLevel.latest().addTo(level);
-        web.bench.seed.commit(level);
+
         web.pass(10).patch("{'healthPath': '/only/one'}");
         web.pass(30);
     }

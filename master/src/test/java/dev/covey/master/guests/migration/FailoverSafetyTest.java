@@ -46,7 +46,6 @@ final class FailoverSafetyTest extends PlacementFixture {
     }
 
     private void createReplicatedMachine(int everyMinutes) {
-        finalizeUpgrade();
         createGuest("", Optional.of(new VolumeSpec.Replication("c", everyMinutes)));
         replicate("root", engine.clock.instant(), Optional.empty());
     }

@@ -361,7 +361,6 @@ final class GuestPlacementTest extends PlacementFixture {
     @CsvSource({"ACTIVE, b, root-r0, a, root-0", "REFUSED, a, root-0, b, root-r0"})
     void aMoveToTheReplicasWorkerSwapsTheTwoCopies(
             ReportedState answer, String owner, String copy, String replicaNode, String replica) {
-        finalizeUpgrade();
         createGuest("", Optional.of(new VolumeSpec.Replication("b", 5)));
         advance(InstanceMigration.Phase.COPYING);
         advance(InstanceMigration.Phase.COMMITTED);

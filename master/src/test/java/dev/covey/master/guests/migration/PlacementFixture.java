@@ -11,7 +11,6 @@ import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeLiveness;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.ReportedState;
 import dev.covey.model.cluster.CoreKinds;
@@ -171,12 +170,6 @@ abstract class PlacementFixture {
                 .setAvailability(node, NodeSpec.Availability.DRAINED)
                 .plan(commandContext())
                 .builder());
-    }
-
-    void finalizeUpgrade() {
-        TransactionBuilder level = new TransactionBuilder(engine.store.view());
-        FeatureLevel.latest().addTo(level);
-        engine.seed.commit(level);
     }
 
     CommandContext commandContext() {

@@ -44,7 +44,6 @@ final class SharingGroupFailoverTest extends PlacementFixture {
     private static final List<String> VOLUMES = List.of("files", "rows");
 
     private void createGroup(String pool) {
-        finalizeUpgrade();
         engine.seed
                 .create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true))
                 .create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("a", "b", "c")));

@@ -1,7 +1,6 @@
 package dev.covey.model.cluster.access;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.model.SinceLevel;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -14,8 +13,7 @@ import java.util.stream.Stream;
  * @param verbs What it may do with them; none for all. Actions such as a reset count as update.
  * @param project The name of the only project that it can see and change; empty for no such limit.
  */
-public record TokenScope(
-        List<String> kinds, List<Verb> verbs, @SinceLevel(2) String project) {
+public record TokenScope(List<String> kinds, List<Verb> verbs, String project) {
 
     /** Narrows nothing. */
     public static final TokenScope ALL = new TokenScope(List.of(), List.of());

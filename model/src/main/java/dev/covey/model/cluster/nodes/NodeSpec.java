@@ -6,7 +6,6 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.Claimant;
@@ -43,7 +42,7 @@ public record NodeSpec(
         int coefficientMilli,
         Optional<Integer> standInSeconds,
         Set<NodePurpose> purposes,
-        @SinceLevel(2) Optional<TrafficQuota> trafficQuota)
+        Optional<TrafficQuota> trafficQuota)
         implements ResourceSpec, Claimant, NodeSpecBuilder.With {
     /** The label of a node that an elastic cluster has created. Its value is the id of the instance. */
     public static final String INSTANCE_LABEL = "instance";

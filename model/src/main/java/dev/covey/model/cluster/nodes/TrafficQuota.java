@@ -2,7 +2,6 @@ package dev.covey.model.cluster.nodes;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
 
 /**
@@ -12,7 +11,6 @@ import dev.covey.model.ValueFormat;
  * @param trafficResetDay The day of the month on which the quota starts again. A shorter month uses its last day.
  * @param trafficDirection The direction of the traffic that counts against the quota.
  */
-@SinceLevel(2)
 public record TrafficQuota(
         @Setting(byDefault = "0", min = 0, max = MAX_BYTES, option = "--traffic-quota", format = ValueFormat.TRAFFIC)
         long trafficQuotaBytes,

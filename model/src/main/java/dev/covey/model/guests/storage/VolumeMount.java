@@ -4,7 +4,6 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Setting;
-import dev.covey.model.SinceLevel;
 import java.util.Optional;
 
 /**
@@ -22,7 +21,7 @@ public record VolumeMount(
         String path,
         String serial,
         @Setting(byDefault = "false") boolean readOnly,
-        @SinceLevel(2) Optional<DiskBus> bus) {
+        Optional<DiskBus> bus) {
 
     /** The path of a virtual machine's root disk. */
     public static final String ROOT = "/";

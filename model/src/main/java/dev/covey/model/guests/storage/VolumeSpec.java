@@ -34,7 +34,7 @@ public record VolumeSpec(
         List<VolumeSnapshot> snapshots,
         String filling,
         boolean deleting,
-        @SinceLevel(2) Optional<Boolean> untrusted,
+        Optional<Boolean> untrusted,
         @SinceLevel(3) Optional<VolumeGrowth> growth)
         implements ResourceSpec, VolumeSpecBuilder.With {
 
@@ -71,10 +71,7 @@ public record VolumeSpec(
      */
     @OmitsAbsentFields
     public record Replication(
-            String node,
-            int everyMinutes,
-            Optional<Integer> maxLossMinutes,
-            @SinceLevel(2) Optional<Integer> everySeconds) {
+            String node, int everyMinutes, Optional<Integer> maxLossMinutes, Optional<Integer> everySeconds) {
         /** The shortest interval. */
         public static final int MIN_SECONDS = 10;
 
@@ -181,6 +178,11 @@ public record VolumeSpec(
     /** Returns whether a client has begun an upload to it, and has not finished that. */
     public boolean isUploading() {
         return filling.equals(UPLOAD);
+    }
+
+    /** Returns a copy that is marked as one whose file system anybody can have made. */
+    public VolumeSpec markedUntrusted() {
+        return withUntrusted(Optional.of(true));
     }
 
     /** Returns a detached copy that is marked for deletion. */

@@ -28,9 +28,9 @@ public final class RelayProtocol {
     private RelayProtocol() {}
 
     /**
-     * Asks for the profile of a token. Nodes of earlier versions name no client.
+     * Asks for the profile of a token.
      *
-     * @param logoHash the {@link String#hashCode} of the logo that the node has; absent from nodes of 0.1.0
+     * @param logoHash the {@link String#hashCode} of the logo that the node has
      */
     public record LookupRequest(String token, Optional<SubscriptionClient> client, Optional<Integer> logoHash) {
         @Override

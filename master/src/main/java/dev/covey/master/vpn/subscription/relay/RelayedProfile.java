@@ -8,7 +8,6 @@ import dev.covey.master.vpn.subscription.profile.ProfileBranding;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileUrls;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
-import dev.covey.model.SinceLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public record RelayedProfile(
         List<ProfileEntry.Notice> notices,
         Optional<AccountDetails> details,
         Optional<Map<String, SplitPolicy>> split,
-        @SinceLevel(2) Optional<ProfileBranding> branding) {
+        Optional<ProfileBranding> branding) {
 
     static RelayedProfile of(SubscriptionProfile profile) {
         return new RelayedProfile(
