@@ -3,6 +3,7 @@ package dev.covey.master.cluster;
 import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
 import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.dispatch.MasterListSigner;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobRegistry;
@@ -62,5 +63,10 @@ public record MasterContext(
     public record Timing(Clock clock, ClusterTime cluster) {}
 
     /** The operations that need the master keys. */
-    public record Secrets(SecretUnsealer unsealer, NodeCertificateIssuer issuer, MasterListSigner signer) {}
+    public record Secrets(StoreSealer seals, NodeCertificateIssuer issuer, MasterListSigner signer) {
+        /** Returns the half of {@link #seals} that decrypts. */
+        public SecretUnsealer unsealer() {
+            return seals::open;
+        }
+    }
 }

@@ -48,6 +48,7 @@ import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.elastic.projects.ProjectEndpoints;
 import dev.covey.master.elastic.projects.ProjectRestoreJob;
 import dev.covey.master.elastic.settings.ApplicationKind;
+import dev.covey.master.elastic.upgrade.FirstReleaseMigration;
 import dev.covey.master.elastic.workers.ElasticWorkerController;
 import dev.covey.master.elastic.workers.ElasticWorkerJoinJob;
 import dev.covey.master.elastic.workers.ElasticWorkerLeaveJob;
@@ -105,6 +106,7 @@ public record ElasticProduct() implements Product {
         var connections = new CloudConnectionMetrics(context.time().cluster()::now);
         var serverCpu = new ServerCpuMonitor(clock, context.time().cluster()::now);
         term.add(
+                new FirstReleaseMigration(context.secrets().seals()),
                 new ElasticController(
                         new MeasuredLoads(context.metrics(), connections, serverCpu),
                         new ElasticMetrics(context.metrics())),

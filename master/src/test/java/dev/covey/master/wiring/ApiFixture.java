@@ -236,7 +236,7 @@ public final class ApiFixture implements AutoCloseable {
         return ("masters at " + resources.view().revision()).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static StoreSealer seals() {
+    static StoreSealer seals() {
         return new StoreSealer() {
             @Override
             public SealedSecret seal(String row, String secret) {

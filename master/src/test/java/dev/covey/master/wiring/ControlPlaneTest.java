@@ -54,7 +54,7 @@ class ControlPlaneTest {
                         new MasterContext.Timing(clocks, new ClusterTime(clocks)),
                         new SeededIdGenerator(1),
                         new MasterContext.Secrets(
-                                (row, secret) -> ResourceSeeder.open(secret),
+                                ApiFixture.seals(),
                                 (node, request, keys) -> CompletableFuture.failedStage(new AssertionError()),
                                 content -> new byte[] {1}),
                         new ClusterMetrics(),

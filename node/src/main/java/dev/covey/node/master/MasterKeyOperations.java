@@ -54,7 +54,7 @@ final class MasterKeyOperations implements StoreSealer, NodeCertificateIssuer {
 
     /** Returns the key operations that the control plane needs. */
     MasterContext.Secrets secrets() {
-        return new MasterContext.Secrets(this::open, this, this::sign);
+        return new MasterContext.Secrets(this, this, this::sign);
     }
 
     /** Signs the list of masters. */

@@ -23,13 +23,15 @@ record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
     void requireFeatureLevel(ReleaseVersion target) {
         for (Api.Upgrade state :
                 answers(UpgradeEndpoints.PATH).map(Api.Upgrade::of).toList()) {
-            ReleaseVersion.parse(state.minVersion())
-                    .flatMap(
-                            min -> new FeatureLevel((int) state.featureLevel(), min, "", "").refusal(target.toString()))
-                    .ifPresent(problem -> {
-                        throw new ProblemException(problem);
-                    });
+            level(state).flatMap(level -> level.refusal(target.toString())).ifPresent(problem -> {
+                throw new ProblemException(problem);
+            });
         }
+    }
+
+    private static Optional<FeatureLevel> level(Api.Upgrade state) {
+        return ReleaseVersion.parse(state.minVersion())
+                .map(min -> new FeatureLevel((int) state.featureLevel(), min, "", ""));
     }
 
     /** Throws unless the cluster can spare this node and can run beside the version. */
@@ -39,9 +41,18 @@ record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
                 .filter(answer -> answer.active())
                 .findFirst()
                 .orElseThrow(() -> refused("No active master answers"));
-        if (answers(UpgradeEndpoints.PATH)
-                .anyMatch(state -> Api.Upgrade.of(state).hasOperation())) {
-            throw refused("A cluster-wide upgrade is running");
+        for (Api.Upgrade state :
+                answers(UpgradeEndpoints.PATH).map(Api.Upgrade::of).toList()) {
+            if (state.hasOperation()) {
+                throw refused("A cluster-wide upgrade is running");
+            }
+            Stream<ReleaseVersion> running =
+                    state.items().stream().flatMap(node -> ReleaseVersion.parse(node.version()).stream());
+            level(state)
+                    .flatMap(level -> level.whyFinalizeFirst(target, running))
+                    .ifPresent(why -> {
+                        throw UpgradePrograms.refused(why);
+                    });
         }
         for (Api.Node node : status.nodes().items()) {
             String version = node.status().version();

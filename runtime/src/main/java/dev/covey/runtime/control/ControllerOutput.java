@@ -36,6 +36,11 @@ public record ControllerOutput(String prefix, boolean onlyNew, boolean exclusive
         return new ControllerOutput(prefix, false, true);
     }
 
+    /** Allows writing raw rows under a prefix that others write too. */
+    public static ControllerOutput sharedRows(String prefix) {
+        return new ControllerOutput(prefix, false, false);
+    }
+
     /** Whether one row could be changed by both. */
     public boolean overlaps(ControllerOutput other) {
         if (!exclusive || !other.exclusive) {

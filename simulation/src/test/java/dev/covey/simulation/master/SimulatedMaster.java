@@ -15,7 +15,7 @@ import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.wiring.ControlPlane;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.ResourceCache;
-import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.simulation.client.ScriptCommandParser;
 import dev.covey.simulation.store.MasterStore;
 import dev.covey.simulation.store.SimulatedQuorum;
 import dev.covey.simulation.time.SimulatedProcess;
@@ -82,7 +82,7 @@ public final class SimulatedMaster {
 
     private MasterContext.Secrets secrets() {
         return new MasterContext.Secrets(
-                (row, secret) -> ResourceSeeder.open(secret),
+                ScriptCommandParser.SEALS,
                 (node, request, keys) -> CompletableFuture.completedStage(SimulatedCertificates.issue(time.now())),
                 SimulatedCertificates::sign);
     }

@@ -179,8 +179,8 @@ public final class UpgradeCommands implements Runnable {
                     "Not all nodes are upgraded yet. Upgrade or remove: %s.".formatted(join(next.waitingFor(), ", ")));
         }
         if (next.exists()) {
-            confirm.ask("Raise the feature level to %d, after which no node can go back to a version before %s"
-                    .formatted(next.level(), CellFormatter.text(next.minVersion())));
+            confirm.ask("Enable %s, after which no node can go back to a version before %s"
+                    .formatted(CellFormatter.text(next.features()), CellFormatter.text(next.minVersion())));
             options.client().post(UPGRADE + ":finalize", Json.object());
         }
         Api.Upgrade state = Api.Upgrade.of(options.client().get(UPGRADE));
@@ -193,10 +193,12 @@ public final class UpgradeCommands implements Runnable {
         if (!next.exists()) {
             return level + ": all features are enabled.";
         }
-        String features = CellFormatter.text(next.features());
+        String off = "%s. The cluster is still without %s.".formatted(level, CellFormatter.text(next.features()));
         return next.waitingFor().isEmpty()
-                ? "%s. 'covey upgrade finalize' enables %s, and rules out going back.".formatted(level, features)
-                : "%s. New features (%s) wait for: %s.".formatted(level, features, join(next.waitingFor(), ", "));
+                ? off + " Run 'covey upgrade finalize' to enable them. That rules out going back."
+                : off
+                        + " Upgrade these nodes, and then run 'covey upgrade finalize': %s."
+                                .formatted(join(next.waitingFor(), ", "));
     }
 
     private static String join(List<String> texts, String separator) {

@@ -95,6 +95,7 @@ public final class ClusterSamplesTest {
             machines.covey(one, "instance start copy");
             assertThat(machines.covey(one, "instance exec copy -- cat /data/page"))
                     .contains(EveryKind.PAGE);
+            assertMigrated(machines, one);
         });
     }
 
@@ -106,8 +107,8 @@ public final class ClusterSamplesTest {
             LabHost one = host(machines, release);
 
             TestMachines.ready(one, machines.start(one, "restore", RESTORE));
-
             assertIntact(machines, one, release);
+            assertMigrated(machines, one);
         });
     }
 
@@ -166,6 +167,14 @@ public final class ClusterSamplesTest {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 .untilAsserted(() -> assertThat(shareLink(one)).contains(parts));
+    }
+
+    /** Finalizing is refused until the migration has gone through all the data. */
+    private static void assertMigrated(TestMachines machines, LabHost one) {
+        VpnTestCluster.until(
+                "the upgrade is finalized",
+                () -> machines.tried(one, "upgrade finalize --yes").contains("all features are enabled"));
+        assertThat(TestMachines.asked(one, "events").toString()).doesNotContain("project_not_converted");
     }
 
     private static String shareLink(LabHost host) {

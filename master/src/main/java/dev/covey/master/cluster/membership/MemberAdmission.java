@@ -3,7 +3,9 @@ package dev.covey.master.cluster.membership;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.NodeAdmission;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Epoch;
+import dev.covey.model.Problem;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
@@ -13,8 +15,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides whether to admit an agent that registers. It detects clones of a node, and nodes from before or after a
- * recovery. For one thread.
+ * Decides whether to admit an agent that registers. It detects versions that are too old, clones of a node, and nodes
+ * from before or after a recovery. For one thread.
  */
 public final class MemberAdmission implements NodeAdmission {
     private final DispatchContext context;
@@ -32,6 +34,20 @@ public final class MemberAdmission implements NodeAdmission {
 
     @Override
     public boolean admit(AgentSession session, Register register, Resource<NodeSpec, NodeStatus> node) {
+        // An unreadable level must not lock all nodes out.
+        Optional<Problem> tooOld = context.resources()
+                .faults()
+                .isolate(() -> FeatureLevel.of(context.resources().view()))
+                .orElse(FeatureLevel.oldest())
+                .refusal(register.getVersion());
+        if (tooOld.isPresent()) {
+            session.refuse(
+                    tooOld.get().code(),
+                    tooOld.get().message() + " Run 'covey upgrade local --force' on this node.",
+                    false,
+                    null);
+            return false;
+        }
         return duplicates.admit(session, register, node);
     }
 

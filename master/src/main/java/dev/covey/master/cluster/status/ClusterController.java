@@ -129,6 +129,11 @@ public final class ClusterController implements Controller {
         Resources untracked = context.untrackedResources();
         warnings.addAll(ClusterWarnings.of(BackupHistory.of(untracked), context.time()));
         warnings.addAll(ClusterWarnings.of(PublicOrderHistory.of(untracked)));
+        untracked
+                .faults()
+                .isolate(() -> ClusterWarnings.notFinalized(nodes, untracked.view()))
+                .flatMap(warning -> warning)
+                .ifPresent(warnings::add);
         warnings.addAll(CertificateWarnings.all(context.untrackedView()));
         RivalIncarnation.warning(context.untrackedView(), context.time()).ifPresent(warnings::add);
         workloads.ask(product -> product.warnings(untracked).stream()).forEach(warnings::add);

@@ -2,6 +2,8 @@ package dev.covey.master.cluster.status;
 
 import dev.covey.master.cluster.backups.BackupHistory;
 import dev.covey.master.cluster.certificates.acme.PublicOrderHistory;
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -9,6 +11,7 @@ import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -50,6 +53,25 @@ final class ClusterWarnings {
         return slow.stream()
                 .findFirst()
                 .map(first -> (slow.size() == 1 ? "Node '" + first + "' is" : slow.size() + " nodes are") + SLOW);
+    }
+
+    /** Returns a warning if all nodes are upgraded and the new features are still off. */
+    static Optional<String> notFinalized(List<Resource<NodeSpec, NodeStatus>> nodes, StoreView view) {
+        FeatureLevel latest = FeatureLevel.latest();
+        boolean upgraded = nodes.stream()
+                .filter(node -> node.status()
+                        .filter(status -> status.state() == NodeStatus.State.REMOVED)
+                        .isEmpty())
+                .allMatch(node -> node.status()
+                        .map(NodeStatus::version)
+                        .flatMap(ReleaseVersion::parse)
+                        .filter(version -> !version.isBefore(latest.minVersion()))
+                        .isPresent());
+        return !nodes.isEmpty() && upgraded && FeatureLevel.of(view).number() < latest.number()
+                ? Optional.of(
+                        "The upgrade is not finalized. Until you run 'covey upgrade finalize', the cluster is without %s."
+                                .formatted(latest.features()))
+                : Optional.empty();
     }
 
     /** Returns whether another event already announces this warning. */

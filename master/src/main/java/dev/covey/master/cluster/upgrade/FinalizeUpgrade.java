@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.platform.version.MigrationMarker;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.cluster.CoreKinds;
@@ -30,6 +31,9 @@ record FinalizeUpgrade() implements Command {
         TransactionBuilder builder = context.newTransaction();
         if (state.level().number() < latest.number()) {
             state.requireIdle("");
+            if (MigrationMarker.isPending(context.resources().view())) {
+                throw MigrationMarker.refusal();
+            }
             if (!state.outdated().isEmpty()) {
                 throw CommandPreconditions.conflict(
                         "nodes_outdated",

@@ -5,7 +5,6 @@ import dev.covey.master.cluster.membership.join.VersionSkewPolicy;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;
@@ -92,15 +91,12 @@ record UpgradePlanner(
     }
 
     private Optional<String> clusterObstacle(ReleaseVersion target) {
-        Optional<Problem> refusal = state.level().refusal(target.toString());
-        if (refusal.isPresent()) {
-            return refusal.map(Problem::message);
-        }
-        // A release supports its own level and the one before, as etcd does with its minor versions.
-        ReleaseVersion targetMinor = new ReleaseVersion(target.major(), target.minor(), 0);
-        if (state.level().number() < FeatureLevel.latest().number()
-                && running().allMatch(version -> version.isBefore(targetMinor))) {
-            return Optional.of("The last upgrade is not finalized. Run 'covey upgrade finalize' first.");
+        Optional<String> ofLevel = state.level()
+                .refusal(target.toString())
+                .map(Problem::message)
+                .or(() -> state.level().whyFinalizeFirst(target, running()));
+        if (ofLevel.isPresent()) {
+            return ofLevel;
         }
         return running()
                 .filter(version -> VersionSkewPolicy.apart(version.toString(), target.toString()))

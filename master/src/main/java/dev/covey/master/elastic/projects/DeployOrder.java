@@ -78,6 +78,7 @@ record DeployOrder(
     }
 
     private void create(ChangeSequence changes) {
+        ComposeApplication.requireNone(changes.resources(), name);
         changes.add(new KindCommand(
                 ElasticKinds.PROJECT,
                 "create",

@@ -15,8 +15,9 @@ import java.util.Optional;
  * @param replicaStart the {@link ObservedVolume#recentStart} of the replica at that time
  */
 @StoredAt(VolumeContact.PREFIX)
-record VolumeContact(String node, long incarnation, Instant heardAt, Optional<Long> replicaStart) {
-    static final String PREFIX = "o/volume-contact/";
+public record VolumeContact(String node, long incarnation, Instant heardAt, Optional<Long> replicaStart) {
+    /** The prefix of all these rows. */
+    public static final String PREFIX = "o/volume-contact/";
 
     /** The row is written again when it has this age. */
     static final Duration REFRESH = Duration.ofSeconds(30);

@@ -8,6 +8,7 @@ import dev.covey.runtime.store.DatabaseVersion;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.UnreadableRowException;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The set of features that a cluster may use. If an older release cannot handle a feature's data, the feature stays
@@ -19,11 +20,11 @@ import java.util.Optional;
  */
 @StoredAt(FeatureLevel.ROW)
 public record FeatureLevel(int number, ReleaseVersion minVersion, String features, String etcdVersion) {
-    /** The key of the cluster's level. A cluster without this row is at level 1. */
+    /** The key of the cluster's level. */
     public static final String ROW = "upgrade/feature-level";
 
-    /** The features of the first release. */
-    private static final FeatureLevel INITIAL = new FeatureLevel(1, new ReleaseVersion(0, 1, 0), "", "3.7");
+    private static final FeatureLevel OLDEST =
+            new FeatureLevel(2, new ReleaseVersion(0, 2, 0), "the new VPN and notification settings", "3.7");
 
     private static final FeatureLevel TRASH = new FeatureLevel(
             3,
@@ -36,9 +37,23 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
         return TRASH;
     }
 
-    /** Returns the cluster's level. */
+    /** Returns the lowest level at which this release runs. The migration raises older data to it. */
+    public static FeatureLevel oldest() {
+        return OLDEST;
+    }
+
+    /** Returns the cluster's level, which is never below {@link #oldest}. */
     public static FeatureLevel of(StoreView view) {
-        return view.get(ROW).map(row -> row.decode(FeatureLevel.class)).orElse(INITIAL);
+        return stored(view).orElse(OLDEST);
+    }
+
+    /** Returns whether the stored level has yet to be raised to {@link #oldest}. */
+    public static boolean isBelowOldest(StoreView view) {
+        return stored(view).isEmpty();
+    }
+
+    private static Optional<FeatureLevel> stored(StoreView view) {
+        return view.get(ROW).map(row -> row.decode(FeatureLevel.class)).filter(level -> level.number >= OLDEST.number);
     }
 
     /** Returns whether the cluster has at least this level. It returns false while the row is unreadable. */
@@ -63,6 +78,17 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
                         "version_too_old",
                         "Covey %3$s is too old: the cluster is at feature level %2$d, which requires Covey %1$s or later."
                                 .formatted(minVersion, number, release)));
+    }
+
+    /**
+     * Returns why nodes with these versions must finalize before they change to a version. A release supports its own
+     * level and the one before, as etcd does with its minor versions.
+     */
+    public Optional<String> whyFinalizeFirst(ReleaseVersion target, Stream<ReleaseVersion> running) {
+        ReleaseVersion targetMinor = new ReleaseVersion(target.major(), target.minor(), 0);
+        return number < latest().number && running.allMatch(version -> version.isBefore(targetMinor))
+                ? Optional.of("The last upgrade is not finalized. Run 'covey upgrade finalize' first.")
+                : Optional.empty();
     }
 
     /** Throws a conflict if something, such as a field, needs a higher level than this one. */

@@ -208,7 +208,7 @@ final class ClusterDeletionTest {
                 new MasterContext.Storage(fixture.store, cache, fixture.quorum),
                 new MasterContext.Timing(clock, new ClusterTime(fixture.time)),
                 ids,
-                new MasterContext.Secrets(seals::open, (_, _, _) -> new CompletableFuture<>(), _ -> new byte[] {1}),
+                new MasterContext.Secrets(seals, (_, _, _) -> new CompletableFuture<>(), _ -> new byte[] {1}),
                 fixture.telemetry,
                 new JobRegistry(List.of(job)),
                 tasks,

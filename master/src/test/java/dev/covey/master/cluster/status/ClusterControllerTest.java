@@ -6,6 +6,7 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.cluster.BackupSchedule;
@@ -120,6 +121,32 @@ class ClusterControllerTest {
         assertThat(bench.resources().list(CoreKinds.EVENT))
                 .filteredOn(event -> event.spec().severity() == EventSpec.Severity.ALARM)
                 .hasSize(2);
+    }
+
+    @Test
+    void aWarningNamesWhatWaitsForFinalizingOnceAllNodesAreUpgraded() {
+        bench.seed.node("w1", NodeRole.WORKER);
+        runs("m1", "0.3.0");
+        runs("w1", "0.2.0");
+        assertThat(status().warnings()).isEmpty();
+
+        runs("w1", "0.3.0");
+        assertThat(status().warnings())
+                .singleElement()
+                .asString()
+                .contains("covey upgrade finalize", FeatureLevel.latest().features());
+
+        TransactionBuilder level = new TransactionBuilder(bench.store.view());
+        FeatureLevel.latest().addTo(level);
+        bench.seed.commit(level);
+        bench.pass(Duration.ofSeconds(6));
+        assertThat(status().warnings()).isEmpty();
+    }
+
+    private void runs(String node, String version) {
+        bench.seed.status(
+                CoreKinds.NODE, node, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", version, List.of()));
+        bench.settle();
     }
 
     private void heap(String node, long bytes) {

@@ -6,6 +6,7 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.cluster.membership.join.VersionSkewPolicy;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.platform.version.MigrationMarker;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
@@ -104,12 +105,16 @@ final class UpgradeApiTest {
 
     @Test
     void theLevelRisesOnceEveryNodeSupportsItAndOlderNodesStayOutAfterwards() {
-        FeatureLevel lower = new FeatureLevel(0, new ReleaseVersion(0, 0, 0), "", "3.6");
-        seed.commit(new TransactionBuilder(fixture.store.view()).put(FeatureLevel.ROW, lower));
+        FeatureLevel lower = new FeatureLevel(2, new ReleaseVersion(0, 2, 0), "", "3.6");
+        seed.commit(new TransactionBuilder(fixture.store.view())
+                .put(FeatureLevel.ROW, lower)
+                .put(MigrationMarker.ROW, new MigrationMarker(Instant.EPOCH)));
         StoreReader reader = new StoreReader(fixture.store, new ResourceCache(), Clock.system());
         runs("a-worker", "0.2.9");
         assertThat(post(":finalize", "{}").text()).contains("nodes_outdated", "a-worker");
         assertThat(VersionSkewPolicy.fault("0.2.9", reader.local())).isEmpty();
+        assertThat(VersionSkewPolicy.fault("0.1.0", reader.local()).map(Problem::code))
+                .contains("version_too_old");
 
         runs("a-worker", "0.3.0");
         assertRefused("{'source':'0.4.0'}", "covey upgrade finalize");

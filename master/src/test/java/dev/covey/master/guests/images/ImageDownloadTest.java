@@ -333,7 +333,7 @@ final class ImageDownloadTest {
                 new MasterContext.Timing(clock, new ClusterTime(fixture.time)),
                 ids,
                 new MasterContext.Secrets(
-                        fixture.dependencies().trust().seals()::open, (_, _, _) -> new CompletableFuture<>(), _ ->
+                        fixture.dependencies().trust().seals(), (_, _, _) -> new CompletableFuture<>(), _ ->
                                 new byte[] {1}),
                 fixture.telemetry,
                 new JobRegistry(List.of(new ImageDownloadJob(steps, blobs, fixture.vault, clock))),

@@ -105,7 +105,7 @@ class DispatchSessionTest {
         EpochMark seen = EpochMark.newBuilder().setIncarnation(0).setTerm(1).build();
         FakeAgent late = bench.agent("late")
                 .say(FromAgent.newBuilder()
-                        .setRegister(Register.newBuilder().setVersion("0.1.0").setEpoch(seen)));
+                        .setRegister(Register.newBuilder().setVersion("0.3.0").setEpoch(seen)));
         FakeAgent removed = bench.agent("removed").register(ByteString.EMPTY, 1);
         bench.settle();
 
@@ -114,11 +114,20 @@ class DispatchSessionTest {
     }
 
     @Test
+    void aNodeOfTheFirstReleaseIsNotServed() {
+        FakeAgent old = bench.agent("w1")
+                .say(FromAgent.newBuilder().setRegister(Register.newBuilder().setVersion("0.1.0")));
+        bench.settle();
+
+        assertThat(old.refusals()).containsExactly("version_too_old");
+    }
+
+    @Test
     void anUnknownNodeOfALaterIncarnationIsNotToldToStop() {
         EpochMark seen = EpochMark.newBuilder().setIncarnation(7).setTerm(1).build();
         FakeAgent late = bench.agent("late")
                 .say(FromAgent.newBuilder()
-                        .setRegister(Register.newBuilder().setVersion("0.1.0").setEpoch(seen)));
+                        .setRegister(Register.newBuilder().setVersion("0.3.0").setEpoch(seen)));
         FakeAgent removed = bench.agent("removed").register(ByteString.EMPTY, 1);
         bench.settle();
 
@@ -200,7 +209,7 @@ class DispatchSessionTest {
         assertThat(agent.received.getLast().getReport().getSeq()).isEqualTo(6);
         assertThat(ObservedInbound.of(bench.store.view(), "i1")).contains(new ObservedInbound("w1", 1, true, ""));
         assertThat(ObservedInbound.of(bench.store.view(), "i2")).isEmpty();
-        assertThat(ObservedNode.of(bench.store.view(), "w1").version()).isEqualTo("0.1.0");
+        assertThat(ObservedNode.of(bench.store.view(), "w1").version()).isEqualTo("0.3.0");
     }
 
     @Test
@@ -214,7 +223,7 @@ class DispatchSessionTest {
         bench.pass(Duration.ofSeconds(1));
 
         assertThat(ObservedInbound.of(bench.store.view(), "i1")).isPresent();
-        assertThat(ObservedNode.of(bench.store.view(), "w1").version()).isEqualTo("0.1.0");
+        assertThat(ObservedNode.of(bench.store.view(), "w1").version()).isEqualTo("0.3.0");
     }
 
     @Test

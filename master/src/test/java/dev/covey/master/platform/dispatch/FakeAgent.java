@@ -121,7 +121,7 @@ final class FakeAgent implements AgentStream {
     FakeAgent register(ByteString applied, long term) {
         return say(FromAgent.newBuilder()
                 .setRegister(Register.newBuilder()
-                        .setVersion("0.1.0")
+                        .setVersion("0.3.0")
                         .setAppliedHash(applied)
                         .setEpoch(EpochMark.newBuilder()
                                 .setIncarnation(term == 0 ? 0 : 1)

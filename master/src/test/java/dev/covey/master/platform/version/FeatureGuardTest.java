@@ -31,20 +31,20 @@ final class FeatureGuardTest {
 
     enum Protocol {
         OLD,
-        @SinceLevel(1)
+        @SinceLevel(3)
         NEW
     }
 
-    @SinceLevel(1)
+    @SinceLevel(3)
     record Exit(String host) {}
 
     record Listener(
             @Setting(byDefault = "\"old\"") Protocol protocol,
-            @SinceLevel(1) Optional<Integer> speed) {}
+            @SinceLevel(3) Optional<Integer> speed) {}
 
     @StoredAt("thing")
     record Thing(
-            @SinceLevel(1) @Setting(byDefault = "\"chrome\"")
+            @SinceLevel(3) @Setting(byDefault = "\"chrome\"")
             String fingerprint,
 
             List<Listener> listeners,
@@ -88,12 +88,12 @@ final class FeatureGuardTest {
             {"exit":{}} | Using exit
             """)
     void whatIsNewIsRefusedUntilTheLevelIsRaised(String json, String subject) {
-        assertThatThrownBy(() -> planAtLevel(0, json)).hasMessageContaining(subject + " needs feature level 1");
-        assertThat(planAtLevel(1, json).builder().changes()).hasSize(1);
+        assertThatThrownBy(() -> planAtLevel(2, json)).hasMessageContaining(subject + " needs feature level 3");
+        assertThat(planAtLevel(3, json).builder().changes()).hasSize(1);
     }
 
     @Test
     void newFieldsMayHaveTheirDefaults() {
-        assertThat(planAtLevel(0, "{\"listeners\":[{}]}").builder().changes()).hasSize(1);
+        assertThat(planAtLevel(2, "{\"listeners\":[{}]}").builder().changes()).hasSize(1);
     }
 }
