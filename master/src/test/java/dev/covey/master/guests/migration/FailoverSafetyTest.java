@@ -42,6 +42,7 @@ final class FailoverSafetyTest extends PlacementFixture {
                         Optional.of(dataFrom),
                         recentStart,
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 
