@@ -1,7 +1,9 @@
 package dev.covey.simulation;
 
 import dev.covey.master.cluster.ProductSet;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.dispatch.MasterListBuilder;
+import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.ResourceMeta;
@@ -15,7 +17,8 @@ import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.WorkerInstanceSpec;
-import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.RepositorySchedule;
+import dev.covey.model.guests.storage.RepositorySpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.ids.SeededIdGenerator;
@@ -27,6 +30,7 @@ import dev.covey.simulation.client.ScriptCommandParser;
 import dev.covey.simulation.client.ScriptLine;
 import dev.covey.simulation.client.SimulatedClient;
 import dev.covey.simulation.logging.LoggedErrors;
+import dev.covey.simulation.master.JobHost;
 import dev.covey.simulation.master.SimulatedJobs;
 import dev.covey.simulation.network.SimulatedNetwork;
 import dev.covey.simulation.store.EpochWriterChecker;
@@ -39,12 +43,15 @@ import dev.covey.simulation.trace.TraceNames;
 import dev.covey.simulation.worker.AvailabilityTracker;
 import dev.covey.simulation.worker.DataLossDetector;
 import dev.covey.simulation.worker.SimulatedCertificates;
+import dev.covey.simulation.worker.SimulatedImages;
+import dev.covey.simulation.worker.SimulatedRepository;
 import dev.covey.simulation.worker.SingletonOverlapDetector;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Masters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,9 +61,9 @@ import java.util.function.Consumer;
 
 /**
  * A cluster of masters and workers in one thread under virtual time. The same seed and the same calls give the same
- * course. For one thread.
+ * course. It must be closed if jobs for projects or volumes have run. For one thread.
  */
-public final class ClusterSimulation {
+public final class ClusterSimulation implements AutoCloseable {
 
     private final SimulatedWorld world;
     private final StoreHistory history;
@@ -64,6 +71,7 @@ public final class ClusterSimulation {
     private final List<Throwable> faults = new ArrayList<>();
     private final List<String> masters;
     private final SimulatedJobs jobs;
+    private final DataJobs dataJobs;
     private final ScriptCommandParser parser;
     private final SimulatedRecovery recovery;
     private final SimulatedClient client;
@@ -97,14 +105,17 @@ public final class ClusterSimulation {
                 group,
                 checker,
                 new SingletonOverlapDetector(),
-                new DataLossDetector(scheduler::now),
+                new DataLossDetector(scheduler::now, this::newest, names),
                 new AvailabilityTracker(),
-                jobs::jobs,
+                new SimulatedImages(),
+                this::jobsOf,
                 products,
                 machines,
                 new ArrayList<>(),
                 faults::add);
         jobs.add(List.of(new SimulatedMigrationJob(world)));
+        SimulatedRepository repository = new SimulatedRepository();
+        this.dataJobs = new DataJobs(world, repository);
         masters.forEach(name -> add(name, NodeRole.MASTER));
         for (String name : workers) {
             Set<NodeRole> roles =
@@ -114,7 +125,7 @@ public final class ClusterSimulation {
         this.lines = new RowLines(trace, names);
         this.history = new StoreHistory(lines);
         group.lead(masters.getFirst());
-        this.parser = new ScriptCommandParser(new SeededIdGenerator(seed));
+        this.parser = new ScriptCommandParser(new SeededIdGenerator(seed), repository);
         this.recovery = new SimulatedRecovery(world, new SeededIdGenerator(seed));
         this.client = new SimulatedClient(new SimulatedClient.Surroundings(
                 network,
@@ -127,6 +138,10 @@ public final class ClusterSimulation {
         FeatureLevel.latest().addTo(first);
         seed().commit(first);
         machines.values().forEach(m -> seed().node(m.name(), m.roles().toArray(NodeRole[]::new)));
+    }
+
+    private JobRegistry jobsOf(JobHost host) {
+        return jobs.jobs(dataJobs.on(host));
     }
 
     private void add(String name, NodeRole role) {
@@ -173,9 +188,24 @@ public final class ClusterSimulation {
         return new ResourceSeeder(store());
     }
 
+    /** Writes a backup repository before anything runs. */
+    public void repository(String name) {
+        seed().create(
+                        name,
+                        new RepositorySpec(
+                                "/backups",
+                                "",
+                                ResourceSeeder.sealed("passphrase"),
+                                Optional.empty(),
+                                RepositorySchedule.DEFAULT,
+                                Map.of(),
+                                NodeClock.BEGINNING));
+    }
+
     /** Writes an image before anything runs; the first one brings a flavor. */
-    public void image(String name) {
-        seed().create(name, new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
+    public void image(String name, SimulatedImages.Behavior behavior) {
+        ResourceMeta meta = ResourceMeta.first(name.replace(':', '-'), name, NodeClock.BEGINNING);
+        seed().commit(draft().create(meta, world.images().add(name, behavior)));
         if (new Resources(store().view()).get(GuestKinds.FLAVOR, "small").isEmpty()) {
             seed().create("small", new FlavorSpec(1000, 1L << 30, 0));
         }
@@ -184,7 +214,7 @@ public final class ClusterSimulation {
     /** Writes an instance before anything runs. */
     public void instance(String name, InstanceClass kind) {
         if (new Resources(store().view()).get(GuestKinds.IMAGE, "web").isEmpty()) {
-            image("web");
+            image("web", SimulatedImages.Behavior.PLAIN);
         }
         seed().create(
                         name,
@@ -214,7 +244,16 @@ public final class ClusterSimulation {
                         spec -> spec.with(spec.options().withVolumes(List.of(new VolumeMount(name, "/data")))));
     }
 
-    /** What became of the writes to volumes. */
+    /** The store as the member has it that knows most. */
+    public Resources newest() {
+        return world.group().members().stream()
+                .map(member -> world.group().cluster().store(member).view())
+                .max(Comparator.comparingLong(view -> view.revision()))
+                .map(Resources::new)
+                .orElseThrow();
+    }
+
+    /** What became of the writes to volumes and own disks. */
     public DataLossDetector data() {
         return world.data();
     }
@@ -296,9 +335,10 @@ public final class ClusterSimulation {
         return jobs;
     }
 
-    /** Asks for something; the words are those of {@link ScriptCommandParser}. */
+    /** Asks for something; the words are those of {@link ScriptCommandParser}, and {@code yes} confirms it. */
     public void ask(String id, String via, ScriptLine line, Consumer<SimulatedClient.Result> then) {
-        client.ask(new SimulatedClient.Request(id, via, line.line(), parser.of(line)), result -> {
+        Command command = ConfirmedLosses.noting(line, parser.of(line), world.data());
+        client.ask(new SimulatedClient.Request(id, via, line.line(), command, line.has("yes")), result -> {
             if (result instanceof SimulatedClient.Result.Made(var commandResult)) {
                 parser.done(line, commandResult);
             }
@@ -324,6 +364,11 @@ public final class ClusterSimulation {
         all.addAll(world.data().breaches());
         faults.forEach(fault -> all.add("a step failed: " + fault + because(fault)));
         return all;
+    }
+
+    @Override
+    public void close() {
+        dataJobs.close();
     }
 
     private static String because(Throwable fault) {

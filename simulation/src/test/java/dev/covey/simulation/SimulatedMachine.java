@@ -63,7 +63,7 @@ public final class SimulatedMachine {
                 world.names(),
                 world.detector(),
                 world.tracker(),
-                new SimulatedVolumes(name, world.data()));
+                new SimulatedVolumes(name, world.data(), world.images()));
         this.balancers = new SimulatedBalancers(world.tracker());
         this.body = new SimulatedHardware(
                 name, clock, new SeededIdGenerator(world.seed() ^ name.hashCode()), disk, core, containers, balancers);
@@ -145,7 +145,7 @@ public final class SimulatedMachine {
     private SimulatedMaster master(SimulatedProcess now) {
         MasterStore store = new MasterStore(name, world.group(), now, world.trace(), world.checker());
         SimulatedQuorum quorum = new SimulatedQuorum(name, world.group());
-        return new SimulatedMaster(body, store, quorum, world.jobs().get(), world.products(), now);
+        return new SimulatedMaster(body, store, quorum, world.jobs(), world.products(), now);
     }
 
     /** The active master says what this node is to be; it takes a moment to be so. */

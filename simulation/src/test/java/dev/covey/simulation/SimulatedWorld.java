@@ -2,6 +2,7 @@ package dev.covey.simulation;
 
 import dev.covey.master.cluster.ProductSet;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.simulation.master.JobHost;
 import dev.covey.simulation.network.SimulatedConnection;
 import dev.covey.simulation.network.SimulatedNetwork;
 import dev.covey.simulation.store.EpochWriterChecker;
@@ -11,12 +12,13 @@ import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.trace.TraceNames;
 import dev.covey.simulation.worker.AvailabilityTracker;
 import dev.covey.simulation.worker.DataLossDetector;
+import dev.covey.simulation.worker.SimulatedImages;
 import dev.covey.simulation.worker.SingletonOverlapDetector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * What all machines share.
@@ -39,7 +41,8 @@ record SimulatedWorld(
         SingletonOverlapDetector detector,
         DataLossDetector data,
         AvailabilityTracker tracker,
-        Supplier<JobRegistry> jobs,
+        SimulatedImages images,
+        Function<JobHost, JobRegistry> jobs,
         ProductSet products,
         Map<String, SimulatedMachine> machines,
         List<SimulatedConnection> connections,

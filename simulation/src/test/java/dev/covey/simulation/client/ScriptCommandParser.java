@@ -15,8 +15,12 @@ import dev.covey.master.guests.instances.AcceptFailover;
 import dev.covey.master.guests.instances.DeleteInstance;
 import dev.covey.master.guests.instances.InstanceKind;
 import dev.covey.master.guests.instances.RecoverInstance;
+import dev.covey.master.guests.networks.NetworkKind;
 import dev.covey.master.guests.secrets.SecretKind;
+import dev.covey.master.guests.volumes.DeleteVolume;
 import dev.covey.master.guests.volumes.RecoverVolume;
+import dev.covey.master.guests.volumes.VolumeAction;
+import dev.covey.master.guests.volumes.VolumeActionRequests;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.LabelPatch;
@@ -38,6 +42,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.time.NodeClock;
+import dev.covey.simulation.worker.SimulatedRepository;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,9 +72,11 @@ public final class ScriptCommandParser {
 
     private final IdGenerator ids;
     private final SimulatedJoins joins;
+    private final ProjectCommandParser projects;
 
     /** Takes chance from a source, for keys and the secret of joiners. */
-    public ScriptCommandParser(IdGenerator ids) {
+    public ScriptCommandParser(IdGenerator ids, SimulatedRepository repository) {
+        this.projects = new ProjectCommandParser(ids, repository);
         this.ids = ids;
         this.joins = new SimulatedJoins(ids);
     }
@@ -88,6 +95,9 @@ public final class ScriptCommandParser {
 
     /** The command that the words ask for. */
     public Command of(ScriptLine line) {
+        if (line.verb().equals("project")) {
+            return projects.of(line);
+        }
         String name = line.at(2);
         return switch (line.at(0) + " " + line.at(1)) {
             case "user create" ->
@@ -113,12 +123,25 @@ public final class ScriptCommandParser {
                         WriteRequest.of(name, Json.object().put("name", name).put("value", line.at(3))));
             case "instance create" -> instance(line);
             case "instance delete" -> new DeleteInstance(name);
+            case "instance stop", "instance start" ->
+                InstanceKind.declare(SEALS)
+                        .command(
+                                "update",
+                                WriteRequest.of(
+                                        name,
+                                        Json.object().put("running", line.at(1).equals("start"))));
             case "instance failover" -> new AcceptFailover(name);
             case "instance recover" ->
                 new RecoverInstance(
                         name,
                         new RecoverInstance.RecoverInstanceRequest(
                                 line.after("from").orElseThrow()));
+            case "volume delete" -> new DeleteVolume(name);
+            case "volume snapshot" -> VolumeActionRequests.start(ids.id(), VolumeAction.SNAPSHOT, name, line.at(3));
+            case "volume rollback" -> VolumeActionRequests.start(ids.id(), VolumeAction.ROLL_BACK, name, line.at(3));
+            case "network create" ->
+                NetworkKind.declare()
+                        .command("create", WriteRequest.of("", Json.object().put("name", name)));
             case "volume recover" ->
                 new RecoverVolume(
                         name,
@@ -166,6 +189,8 @@ public final class ScriptCommandParser {
                 .put("maxSize", size);
         String name = line.at(2);
         line.after("secret").ifPresent(secret -> form.putObject("secrets").put("KEY", secret));
+        line.after("network").ifPresent(network -> form.put("backendNetwork", network));
+        line.after("alias").ifPresent(alias -> form.putArray("aliases").add(alias));
         return new CreateElasticCluster(name, ids.id(), name, LabelPatch.UNCHANGED, form, SEALS);
     }
 

@@ -48,8 +48,9 @@ public final class SimulatedClient {
      * @param id under which it is done once
      * @param via the master that is asked
      * @param words what is asked for
+     * @param confirmed whether the sender confirms all consequences
      */
-    public record Request(String id, String via, String words, Command command) {}
+    public record Request(String id, String via, String words, Command command, boolean confirmed) {}
 
     private final Surroundings in;
 
@@ -128,7 +129,7 @@ public final class SimulatedClient {
             runningMaster
                     .master()
                     .commands()
-                    .run(ACTOR, key, request.command())
+                    .run(ACTOR, key, request.command(), request.confirmed())
                     .whenComplete((commandResult, failure) -> ended(at, from, commandResult, failure));
         }
 

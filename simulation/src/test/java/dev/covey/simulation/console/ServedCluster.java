@@ -58,6 +58,7 @@ final class ServedCluster implements AutoCloseable {
 
     ServedCluster(Setup setup) {
         simulation = new ClusterSimulation(1, setup.masters(), setup.workers());
+        simulation.data().allowErasures();
         Duration shift = Duration.between(NodeClock.BEGINNING, setup.now());
         simulation.machines().forEach(machine -> machine.clock().step(shift));
         TransactionBuilder rows = simulation.draft();
@@ -194,6 +195,7 @@ final class ServedCluster implements AutoCloseable {
         streams.cutAll();
         api.close();
         tasks.close();
+        simulation.close();
         guests.ifPresent(ServedGuests::close);
     }
 }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Jobs with effects outside that can be seen: a {@code chore} can be taken over by the next active master, an
@@ -40,9 +41,14 @@ public final class SimulatedJobs {
         all.addAll(more);
     }
 
-    /** Returns all jobs. */
-    public JobRegistry jobs() {
-        return new JobRegistry(all);
+    /** Returns these jobs, and those of the others whose types they do not replace. */
+    public JobRegistry jobs(List<OperationJob> others) {
+        return new JobRegistry(Stream.concat(
+                        all.stream(),
+                        others.stream()
+                                .filter(other ->
+                                        all.stream().noneMatch(job -> job.type().equals(other.type()))))
+                .toList());
     }
 
     /** Has a stage fail from now on, or no longer. */

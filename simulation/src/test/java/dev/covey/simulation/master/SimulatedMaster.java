@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** A master's store and management. For one thread. */
 public final class SimulatedMaster {
@@ -49,7 +50,7 @@ public final class SimulatedMaster {
             SimulatedHardware body,
             MasterStore store,
             SimulatedQuorum group,
-            JobRegistry jobs,
+            Function<JobHost, JobRegistry> jobs,
             ProductSet products,
             SimulatedProcess process) {
         this.store = store;
@@ -65,7 +66,7 @@ public final class SimulatedMaster {
                                 body.ids(),
                                 secrets(),
                                 metrics,
-                                jobs,
+                                jobs.apply(new JobHost(body, process, store, cache, time::now)),
                                 job -> process.later(SPAWN, () -> run(job, process)),
                                 products),
                         process)

@@ -36,7 +36,7 @@ final class ConvergenceChecks {
 
     private ConvergenceChecks(ClusterSimulation simulation) {
         this.simulation = simulation;
-        this.store = SafetyInvariants.newest(simulation);
+        this.store = simulation.newest();
     }
 
     /** Looks; returns what does not hold. */
@@ -45,7 +45,8 @@ final class ConvergenceChecks {
         checks.members();
         checks.nodes();
         checks.workers();
-        checks.instances(_ -> true);
+        // A deploy may still be under way, and may be one that crashes.
+        checks.instances(instance -> instance.spec().owner().isEmpty());
         checks.counters();
         return checks.breaches;
     }
@@ -53,13 +54,14 @@ final class ConvergenceChecks {
     /** Looks only at the instances that must run once. A restored cluster leaves unknown copies of a replica alone. */
     static List<String> instanceBreaches(ClusterSimulation simulation) {
         ConvergenceChecks checks = new ConvergenceChecks(simulation);
-        checks.instances(instance -> !instance.name().equals("web"));
+        checks.instances(
+                instance -> !instance.name().equals("web") && instance.spec().keepsData());
         return checks.breaches;
     }
 
     /** Whether an instance is on its way to another worker. */
     static boolean isMigrating(ClusterSimulation simulation) {
-        Resources store = SafetyInvariants.newest(simulation);
+        Resources store = simulation.newest();
         return store.list(GuestKinds.INSTANCE).stream()
                 .anyMatch(instance ->
                         InstanceMigration.active(store.view(), instance.id()).isPresent());

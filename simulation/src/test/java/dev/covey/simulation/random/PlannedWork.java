@@ -38,10 +38,15 @@ final class PlannedWork {
         this.pass = pass;
     }
 
-    /** Restarts every agent in turn, as an upgrade does. No watchdog may stop anything, and no alarm may be raised. */
-    List<String> upgrade() {
+    /** Lets all workers take instances again. */
+    List<String> resume() {
         WORKERS.forEach(worker -> ask("node resume " + worker));
         pass.accept(SETTLE);
+        return simulation.breaches();
+    }
+
+    /** Restarts every agent in turn, as an upgrade does. No watchdog may stop anything, and no alarm may be raised. */
+    List<String> upgrade() {
         int began = say("upgrade");
         for (SimulatedMachine machine : simulation.machines()) {
             away(machine, machine::stopAgent);
@@ -94,7 +99,7 @@ final class PlannedWork {
                 .matcher(volume().why())
                 .results()
                 .forEach(advice -> ask("volume recover %s from %s".formatted(VOLUME, advice.group(1))));
-        SafetyInvariants.newest(simulation).list(GuestKinds.INSTANCE).stream()
+        simulation.newest().list(GuestKinds.INSTANCE).stream()
                 .flatMap(instance -> instance.status().stream())
                 .flatMap(status -> SUGGESTED_RECOVERY.matcher(status.why()).results())
                 .forEach(advice -> ask("instance recover %s from %s".formatted(advice.group(1), advice.group(2))));
@@ -113,10 +118,7 @@ final class PlannedWork {
     }
 
     private VolumeStatus volume() {
-        return SafetyInvariants.newest(simulation)
-                .require(GuestKinds.VOLUME, VOLUME)
-                .status()
-                .orElseThrow();
+        return simulation.newest().require(GuestKinds.VOLUME, VOLUME).status().orElseThrow();
     }
 
     private void ask(String words) {

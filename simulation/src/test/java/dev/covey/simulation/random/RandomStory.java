@@ -12,6 +12,7 @@ import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.store.InjectedBug;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -31,12 +32,16 @@ final class RandomStory {
 
     private static final Duration CALM = Duration.ofSeconds(60);
 
+    /** A project doubles the processor time of a story, so only the seeds 1, 6, 11 and so on have one. */
+    private static final int SEEDS_PER_PROJECT = 5;
+
     private final ClusterSimulation simulation;
     private final SeededRandom random;
     private final RandomFaults faults;
     private final RandomWorkload workload;
     private final ConcurrentWriters writers;
     private final SafetyInvariants invariants;
+    private final Optional<RandomProjects> projects;
     private Duration now = Duration.ZERO;
 
     /**
@@ -54,6 +59,10 @@ final class RandomStory {
         if (bug == InjectedBug.TOO_EARLY) {
             simulation.machines().forEach(machine -> machine.dock().delay(EARLY));
         }
+        if (bug == InjectedBug.NO_OWN_DISKS) {
+            simulation.machines().forEach(machine -> machine.dock().volumes().forgetOwnDisks());
+        }
+        simulation.machines().forEach(machine -> machine.dock().enableTunnels());
         simulation.instance("db", InstanceClass.SINGLETON);
         simulation.volume(PlannedWork.VOLUME, "db", "w1", "w2");
         simulation.instance("queue", InstanceClass.SINGLETON);
@@ -70,6 +79,10 @@ final class RandomStory {
                 .user("ben", 2, "west")
                 .user(ConcurrentWriters.USER, 3)
                 .commit(simulation.draft().put("x/number/user", Json.utf8("3")));
+        // Its own source of chance leaves the faults of a seed as they are.
+        projects = seed % SEEDS_PER_PROJECT == 1
+                ? Optional.of(new RandomProjects(simulation, new SeededRandom(~seed)))
+                : Optional.empty();
         faults = new RandomFaults(simulation, random);
         workload = new RandomWorkload(simulation, random);
         writers = new ConcurrentWriters(workload, random);
@@ -87,13 +100,17 @@ final class RandomStory {
     /** Plays the story of a seed to its end, or to where something does not hold. */
     static Course play(long seed, InjectedBug bug) {
         RandomStory story = new RandomStory(seed, bug);
-        List<String> breaches = story.run();
-        return new Course(seed, breaches, story.simulation.chronicle().lines());
+        try (ClusterSimulation simulation = story.simulation) {
+            List<String> breaches = story.run();
+            return new Course(seed, breaches, simulation.chronicle().lines());
+        }
     }
 
     private List<String> run() {
         simulation.start();
-        List<String> broken = pass(BEGIN);
+        passOnly(BEGIN.dividedBy(2));
+        projects.ifPresent(RandomProjects::begin);
+        List<String> broken = pass(BEGIN.dividedBy(2));
         for (int storm = 0; storm < STORMS && broken.isEmpty(); storm++) {
             broken = storm();
             if (broken.isEmpty()) {
@@ -106,11 +123,21 @@ final class RandomStory {
             }
         }
         PlannedWork work = new PlannedWork(simulation, random, this::passOnly);
-        for (Supplier<List<String>> chapter :
-                List.<Supplier<List<String>>>of(work::upgrade, work::reboot, () -> work.restore(faults))) {
+        for (Supplier<List<String>> chapter : List.<Supplier<List<String>>>of(
+                work::resume,
+                this::settleProject,
+                simulation.data()::missingWrites,
+                work::upgrade,
+                work::reboot,
+                () -> work.restore(faults),
+                simulation.data()::missingWrites)) {
             broken = broken.isEmpty() ? chapter.get() : broken;
         }
         return broken;
+    }
+
+    private List<String> settleProject() {
+        return projects.map(project -> project.settle(this::passOnly)).orElse(List.of());
     }
 
     private List<String> calm() {
@@ -142,6 +169,7 @@ final class RandomStory {
             } else {
                 traffic();
             }
+            projects.ifPresent(RandomProjects::step);
             List<String> broken = pass(random.millis(1, 800));
             if (!broken.isEmpty()) {
                 return broken;
@@ -162,7 +190,7 @@ final class RandomStory {
 
     /** Somebody moves some bytes, where that somebody is let in. */
     private void traffic() {
-        List<Long> numbers = SafetyInvariants.newest(simulation).list(VpnKinds.USER).stream()
+        List<Long> numbers = simulation.newest().list(VpnKinds.USER).stream()
                 .map(Resource::spec)
                 .map(spec -> spec.number())
                 .sorted()

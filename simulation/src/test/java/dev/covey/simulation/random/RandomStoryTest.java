@@ -69,7 +69,7 @@ final class RandomStoryTest {
 
     @Test
     void theSameSeedProducesTheSameStory() {
-        assertThat(RandomStory.play(7, InjectedBug.NONE)).isEqualTo(RandomStory.play(7, InjectedBug.NONE));
+        assertThat(RandomStory.play(6, InjectedBug.NONE)).isEqualTo(RandomStory.play(6, InjectedBug.NONE));
     }
 
     /** Each JVM has its own order of {@code Map.of} and {@code Set.of}; no decision may depend on it. */
@@ -104,7 +104,7 @@ final class RandomStoryTest {
         }
 
         static String story() {
-            return RandomStory.play(7, InjectedBug.NONE).toString().replace(", ", "\n");
+            return RandomStory.play(6, InjectedBug.NONE).toString().replace(", ", "\n");
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.covey.simulation.random;
 
-import dev.covey.master.guests.migration.MigrationSteps;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.vpn.UserSpec;
@@ -11,7 +10,6 @@ import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.worker.SimulatedCore;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,22 +41,13 @@ final class SafetyInvariants {
         breaches.addAll(simulation.breaches());
         breaches.addAll(workload.breaches());
         simulation.errors().forEach(error -> breaches.add("logged as an error: " + error));
-        Resources newest = newest(simulation);
+        Resources newest = simulation.newest();
         breaches.addAll(IntegrityChecks.breaches(newest));
         breaches.addAll(writers.breaches(newest));
         promises(newest);
         counters(newest);
         workers(newest);
         return new ArrayList<>(breaches);
-    }
-
-    /** The store as the member has it that knows most. */
-    static Resources newest(ClusterSimulation simulation) {
-        return simulation.group().members().stream()
-                .map(member -> simulation.group().cluster().store(member).view())
-                .max(Comparator.comparingLong(view -> view.revision()))
-                .map(Resources::new)
-                .orElseThrow();
     }
 
     /** What was acknowledged is there, and what was refused is not. */
@@ -74,7 +63,7 @@ final class SafetyInvariants {
         }
         Set<String> subjects = new HashSet<>();
         newest.list(CoreKinds.OPERATION).stream()
-                .filter(operation -> !operation.spec().type().equals(MigrationSteps.TYPE))
+                .filter(operation -> operation.spec().type().equals("chore"))
                 .forEach(operation -> check(
                         subjects.add(operation.spec().subject()),
                         "done twice: " + operation.spec().subject()));

@@ -19,7 +19,9 @@ public enum InjectedBug {
     NO_CONDITIONS,
 
     /** Singletons end four seconds late, as if masters placed them again four seconds early. */
-    TOO_EARLY;
+    TOO_EARLY,
+    /** Each start of a container deletes its own disk. */
+    NO_OWN_DISKS;
 
     /** The transaction as it is sent. */
     StoreTransaction on(StoreTransaction sound) {

@@ -1,15 +1,20 @@
 package dev.covey.simulation.story;
 
+import dev.covey.master.elastic.control.ProjectVersion;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.json.EnumNames;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.client.ScriptLine;
 import dev.covey.simulation.trace.RecordFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,8 +29,9 @@ import java.util.stream.Stream;
  *
  * <p>{@code expect QUESTION is ANSWER}; the questions are {@code KIND NAME FIELD}, {@code nodes}, {@code users},
  * {@code voters}, {@code served at MACHINE}, {@code watched}, {@code certificate MACHINE}, {@code answer ID},
- * {@code lost}, {@code lost-writes VOLUME}, {@code alarms}, {@code starts INSTANCE}, {@code led PORT}, which is how
- * many instances its clients find, and {@code fewest PORT}, the fewest since the same was asked before.
+ * {@code lost}, {@code lost-writes VOLUME}, {@code writes VOLUME}, {@code services}, {@code volumes}, {@code versions
+ * PROJECT}, {@code last-operation}, {@code alarms}, {@code starts INSTANCE}, {@code led PORT}, which is how many
+ * instances its clients find, and {@code fewest PORT}, the fewest since the same was asked before.
  */
 final class StoryAssertions {
 
@@ -83,7 +89,23 @@ final class StoryAssertions {
             case "certificate" -> certificate(question.at(1));
             case "answer" -> requests.answer(question.at(1));
             case "lost" -> lost();
-            case "lost-writes" -> simulation.data().lost(question.at(1)).toSeconds() + "s";
+            case "lost-writes" ->
+                simulation
+                                .data()
+                                .lost(resources()
+                                        .find(GuestKinds.VOLUME, question.at(1))
+                                        .id())
+                                .toSeconds() + "s";
+            case "writes" ->
+                simulation
+                                .data()
+                                .written(PlacedVolume.find(resources(), question.at(1)))
+                                .toSeconds() + "s";
+            case "services" ->
+                all(resources().list(ElasticKinds.ELASTIC_CLUSTER).stream().map(Resource::name));
+            case "volumes" -> all(resources().list(GuestKinds.VOLUME).stream().map(Resource::name));
+            case "versions" -> versions(question.at(1));
+            case "last-operation" -> lastOperation();
             case "alarms" -> count(" event: alarm ");
             case "starts" -> count(": starts " + question.at(1));
             case "led" -> "" + simulation.turnout().now((int) question.number(1));
@@ -100,6 +122,24 @@ final class StoryAssertions {
     private Resources resources() {
         String leader = simulation.group().leader().orElseThrow();
         return new Resources(simulation.group().cluster().store(leader).view());
+    }
+
+    /** Such as {@code 1:Deployed 2:RolledBack}. */
+    private String versions(String project) {
+        return all(
+                ProjectVersion.list(
+                                resources().view(),
+                                resources().find(ElasticKinds.PROJECT, project).id())
+                        .stream()
+                        .map(version -> version.number() + ":" + EnumNames.of(version.phase())));
+    }
+
+    private String lastOperation() {
+        return resources().list(CoreKinds.OPERATION).stream()
+                .max(Comparator.comparingLong(Resource::revision))
+                .flatMap(Resource::status)
+                .map(status -> EnumNames.of(status.state()))
+                .orElse("none");
     }
 
     private String served(String machine) {

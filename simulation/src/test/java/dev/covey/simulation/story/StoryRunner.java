@@ -9,6 +9,7 @@ import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.client.ScriptLine;
 import dev.covey.simulation.time.NodeClock;
+import dev.covey.simulation.worker.SimulatedImages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plays a script. Its first lines say what there is: {@code masters A…}, {@code workers A…}, {@code route NAME},
  * {@code inbound NAME on WORKER [route NAME]}, {@code user NAME …}, {@code instance NAME class CLASS}, {@code volume
- * NAME of INSTANCE on WORKER replica WORKER}, {@code image NAME}. Then come lines {@code at TIME VERB…} in the order of
- * time, and {@code end TIME}. Empty lines and those that begin with {@code #} are passed over. For one thread; used
- * once.
+ * NAME of INSTANCE on WORKER replica WORKER}, {@code image NAME [crashes] [volume PATH]}, {@code repository NAME}. Then
+ * come lines {@code at TIME VERB…} in the order of time, and {@code end TIME}. Empty lines and those that begin with
+ * {@code #} are passed over. For one thread; used once.
  */
 public final class StoryRunner {
 
@@ -39,7 +40,12 @@ public final class StoryRunner {
 
     /** Plays it; returns the lines of the log. */
     public static List<String> play(List<String> script) {
-        return new StoryRunner().run(script);
+        StoryRunner runner = new StoryRunner();
+        try {
+            return runner.run(script);
+        } finally {
+            Optional.ofNullable(runner.simulation).ifPresent(ClusterSimulation::close);
+        }
     }
 
     private List<String> run(List<String> script) {
@@ -58,6 +64,7 @@ public final class StoryRunner {
         }
         simulation().errors().forEach(error -> lines.add("logged as an error: " + error));
         simulation().breaches().forEach(breach -> lines.add("BROKEN: " + breach));
+        simulation().data().missingWrites().forEach(breach -> lines.add("BROKEN: " + breach));
         expecting().breaches().forEach(breach -> lines.add("BROKEN: " + breach));
         return lines;
     }
@@ -73,7 +80,14 @@ public final class StoryRunner {
             case "route" -> simulation().seed().route(line.at(1));
             case "inbound" -> inbound(line);
             case "user" -> user(line);
-            case "image" -> simulation().image(line.at(1));
+            case "image" ->
+                simulation()
+                        .image(
+                                line.at(1),
+                                new SimulatedImages.Behavior(
+                                        line.has("crashes"),
+                                        line.after("volume").stream().toList()));
+            case "repository" -> simulation().repository(line.at(1));
             case "instance" -> simulation().instance(line.at(1), kind(line));
             case "volume" ->
                 simulation()
@@ -112,6 +126,7 @@ public final class StoryRunner {
     private void pass(Duration moment) {
         if (!started) {
             started = true;
+            simulation().machines().forEach(machine -> machine.dock().enableTunnels());
             simulation().start();
         }
         simulation().runUntil(moment);

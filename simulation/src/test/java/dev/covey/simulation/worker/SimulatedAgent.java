@@ -79,7 +79,7 @@ public final class SimulatedAgent {
     private final List<Epoch> obeyed = new ArrayList<>();
     private final Set<String> traced = new HashSet<>();
     private Runnable reconcileInstances = () -> {};
-    private Capacity capacity = SimulatedContainers.CAPACITY;
+    private Capacity capacity;
     private Optional<TrafficMeter> meter = Optional.empty();
     private MasterConnector.ConnectionStatus before = new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
 
@@ -103,6 +103,7 @@ public final class SimulatedAgent {
         this.body = body;
         this.process = process;
         this.end = end;
+        this.capacity = body.containers().capacity();
         this.trace = trace;
         ClusterTimeEstimate time = new ClusterTimeEstimate(body.clock());
         UsageJournal journal = open(UsageJournal::new, "journal");

@@ -4,6 +4,7 @@ import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.watchdog.SingletonWatchdog;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.simulation.time.NodeClock;
 import dev.covey.simulation.time.VirtualTimeScheduler;
@@ -13,8 +14,10 @@ import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.InstanceItem;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,8 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     /** Just before it must have happened. */
     private static final Duration GRACE = SingletonTimeouts.STOP_MARGIN.minusMillis(1);
 
+    private static final Duration CRASH_AFTER = Duration.ofMillis(500);
+
     private final String machine;
     private final VirtualTimeScheduler scheduler;
     private final NodeClock clock;
@@ -56,6 +61,9 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     private final Set<String> tied = new HashSet<>();
     private final Map<String, Long> until = new HashMap<>();
     private final Map<String, InstanceItem> startedWith = new HashMap<>();
+    private final Map<String, InstanceItem> createdWith = new HashMap<>();
+    private final Set<String> crashed = new HashSet<>();
+    private Capacity capacity = CAPACITY;
     private Duration delay = Duration.ZERO;
     private int boots;
 
@@ -79,8 +87,21 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         this.tracker = tracker;
     }
 
-    SimulatedVolumes volumes() {
+    /** The data on its disk. */
+    public SimulatedVolumes volumes() {
         return volumes;
+    }
+
+    Capacity capacity() {
+        return capacity;
+    }
+
+    /** Lets private networks extend to this machine, from its agent's next start on. */
+    public void enableTunnels() {
+        byte[] key = HexFormat.of().parseHex(Sha256Digests.hex(machine));
+        capacity = capacity.toBuilder()
+                .setTunnelKey(Base64.getEncoder().encodeToString(key))
+                .build();
     }
 
     /** A word that changes with each boot. */
@@ -129,7 +150,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
                 volumes.close(instance);
             }
             if (tied.contains(instance)) {
-                detector.now(machine, name, runs);
+                detector.now(machine, instance, runs);
             }
         }
     }
@@ -194,8 +215,15 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     @Override
     public Map<String, Container> containers() {
         Map<String, Container> all = new HashMap<>();
-        containers.forEach((id, runs) -> all.put(id, new Container("of-" + id, runs, 0)));
+        containers.forEach((id, runs) -> all.put(
+                id,
+                new Container("of-" + id, runs, crashed.contains(id) ? 1 : 0)
+                        .declaring(volumes.declaredPaths(created(id)))));
         return all;
+    }
+
+    private InstanceItem created(String instance) {
+        return createdWith.getOrDefault(instance, InstanceItem.getDefaultInstance());
     }
 
     @Override
@@ -220,14 +248,40 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     @Override
     public boolean isOutdated(InstanceItem instance) {
-        return false;
+        InstanceItem old = created(instance.getId());
+        return needsNewRoot(instance) || !mounts(old).equals(mounts(instance));
+    }
+
+    private boolean needsNewRoot(InstanceItem instance) {
+        InstanceItem old = created(instance.getId());
+        return !old.getImage().equals(instance.getImage()) || old.getUpdatedAtMillis() != instance.getUpdatedAtMillis();
+    }
+
+    private static List<String> mounts(InstanceItem instance) {
+        return instance.getVolumesList().stream()
+                .map(volume -> volume.getId() + volume.getPath())
+                .toList();
     }
 
     @Override
-    public void rebuild(InstanceItem instance) {}
+    public Optional<InstanceItem> newerVersion(InstanceItem assigned) {
+        return Optional.of(created(assigned.getId()))
+                .filter(old -> assigned.getVersion() > 0 && old.getUpdatedAtMillis() > assigned.getUpdatedAtMillis());
+    }
+
+    @Override
+    public void rebuild(InstanceItem instance) {
+        if (needsNewRoot(instance)) {
+            volumes.replaceRoot(instance.getId());
+        }
+        create(instance);
+    }
 
     @Override
     public Details update(InstanceItem instance) {
+        if (created(instance.getId()).getUpdatedAtMillis() != instance.getUpdatedAtMillis()) {
+            return new Details(List.of(Details.VERSION), List.of());
+        }
         InstanceItem started = startedWith.computeIfAbsent(instance.getId(), _ -> instance);
         if (InstanceEngine.hasRotatedSecret(started, instance)) {
             return Details.RESTART;
@@ -243,6 +297,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     @Override
     public void create(InstanceItem instance) {
         containers.put(instance.getId(), false);
+        createdWith.put(instance.getId(), instance);
     }
 
     @Override
@@ -250,7 +305,18 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         startedWith.put(instance.getId(), instance);
         put(instance.getId(), true, "starts");
         volumes.open(instance);
+        crashed.remove(instance.getId());
+        if (volumes.crashes(instance)) {
+            scheduler.after(CRASH_AFTER, machine + " engine", () -> crash(instance.getId()));
+        }
         evaluate();
+    }
+
+    private void crash(String instance) {
+        if (running().contains(instance) && volumes.crashes(created(instance))) {
+            crashed.add(instance);
+            put(instance, false, "sees the crash of");
+        }
     }
 
     @Override
@@ -262,6 +328,9 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     public void remove(String instance) {
         put(instance, false, "stops");
         containers.remove(instance);
+        createdWith.remove(instance);
+        crashed.remove(instance);
+        volumes.deleteOwnDisk(instance);
         trace.say("machine " + machine, "deletes " + names.of(GuestKinds.INSTANCE, instance));
     }
 

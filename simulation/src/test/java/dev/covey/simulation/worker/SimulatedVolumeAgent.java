@@ -13,17 +13,18 @@ import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.runtime.task.StepLoop;
-import dev.covey.simulation.worker.DataLossDetector.DiskCopy;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MigrationItem;
 import dev.covey.wire.v1.VolumeCopy;
 import dev.covey.wire.v1.VolumeItem;
+import dev.covey.wire.v1.VolumeRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,7 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
     private final ClusterTimeEstimate time;
     private final Function<String, Optional<SimulatedVolumeAgent>> peers;
     private final Map<List<String>, Long> replicatedAt = new HashMap<>();
+    private final Set<String> performed = new HashSet<>();
     private final RecentStart start;
 
     /** {@code peers} returns the agent of another machine, if it runs and can be reached. */
@@ -90,7 +92,7 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
                         item.hasVolume() ? Stream.of(item.getVolume()) : item.getInstance().getVolumesList().stream())
                 .filter(volume -> !volume.getCopy().isEmpty())
                 .toList();
-        wanted.stream().filter(VolumeItem::getCreate).forEach(volume -> disk.create(volume.getCopy()));
+        wanted.stream().filter(VolumeItem::getCreate).forEach(disk::create);
         CopyIdentities.assigned(section)
                 .forEach((name, identity) ->
                         disk.get(name).ifPresent(copy -> copy.record = CopyIdentities.updated(copy.record, identity)));
@@ -147,6 +149,41 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
         return copy.record.getCopiesCount() == 1 && copy.record.getCopies(0).getRole() == VolumeCopy.Role.REPLICA;
     }
 
+    /** Returns the copy of a volume that is assigned to this worker, once it exists. */
+    Optional<DiskCopy> primary(String volume) {
+        return desired.get(VolumeReconciler.PREFIX + volume)
+                .flatMap(item -> disk.get(item.getVolume().getCopy()));
+    }
+
+    /** Returns whether this worker has the volume with this id. */
+    public boolean has(String volume) {
+        return primary(volume).isPresent();
+    }
+
+    /** Returns whether this life of the agent has performed the request with this key. */
+    public boolean knows(String key) {
+        return performed.contains(key);
+    }
+
+    /** Performs a master's request, unless it {@link #knows} its key. */
+    public void perform(String key, VolumeRequest request) {
+        if (!performed.add(key)) {
+            return;
+        }
+        Stream.concat(Stream.of(request.getVolume()), request.getFurtherVolumesList().stream())
+                .map(volume -> primary(volume).orElseThrow())
+                .forEach(copy -> {
+                    switch (request.getActionCase()) {
+                        case TAKE_SNAPSHOT -> disk.takeSnapshot(copy, request.getTakeSnapshot(), copy.writes());
+                        case DELETE_SNAPSHOT -> disk.deleteSnapshot(copy, request.getDeleteSnapshot());
+                        case ROLL_BACK -> disk.rollBack(copy, request.getRollBack());
+                        case REPLICATE, VERIFY -> replicateAll();
+                        default ->
+                            throw new UnsupportedOperationException(request.getActionCase() + " is not simulated.");
+                    }
+                });
+    }
+
     /** Updates all replicas that can be reached. */
     void replicateAll() {
         ReplicationGroup.all(desired).forEach(this::replicate);
@@ -194,14 +231,13 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
         boolean running = body.containers().running().contains(instance);
         body.containers().stop(instance, 0);
         for (int i = 0; i < held.get().getVolumesCount(); i++) {
-            String copy = held.get().getVolumes(i).getCopy();
-            target.get().disk.create(copy);
             target.get()
                     .disk
-                    .get(copy)
-                    .orElseThrow()
-                    .copyFrom(disk.get(own.get().getVolumes(i).getCopy()).orElseThrow(), false);
+                    .receive(
+                            held.get().getVolumes(i),
+                            disk.get(own.get().getVolumes(i).getCopy()).orElseThrow());
         }
+        disk.sendOwnDisk(instance, target.get().disk);
         target.get().body.containers().create(held.get());
         target.get().marks.set(held.get(), running ? InstanceMarks.Mark.RECEIVED : InstanceMarks.Mark.RECEIVED_STOPPED);
         marks.set(own.get(), InstanceMarks.Mark.SENT);

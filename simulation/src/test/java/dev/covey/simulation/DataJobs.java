@@ -1,0 +1,95 @@
+package dev.covey.simulation;
+
+import dev.covey.master.cluster.JobDependencies;
+import dev.covey.master.cluster.membership.join.JoinCommandFormatter;
+import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
+import dev.covey.master.elastic.clusters.RolloutJob;
+import dev.covey.master.elastic.projects.ProjectBackupJob;
+import dev.covey.master.elastic.projects.ProjectDeleteJob;
+import dev.covey.master.elastic.projects.ProjectDeployJob;
+import dev.covey.master.elastic.projects.ProjectRestoreJob;
+import dev.covey.master.guests.images.ImagePullJob;
+import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.volumes.VolumeAction;
+import dev.covey.master.guests.volumes.VolumeJob;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.simulation.client.ScriptCommandParser;
+import dev.covey.simulation.master.JobHost;
+import dev.covey.simulation.master.JobThread;
+import dev.covey.simulation.master.ThreadedJobs;
+import dev.covey.simulation.worker.SimulatedImages;
+import dev.covey.simulation.worker.SimulatedRepository;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Wires the real jobs for projects and volumes to a simulated master. For one thread. */
+final class DataJobs implements AutoCloseable {
+    private final SimulatedWorld world;
+    private final ThreadedJobs threads = new ThreadedJobs();
+    private final SimulatedRepository repository;
+
+    /** Its threads only pass messages between a job and a worker, while that job has the turn. */
+    private final TaskRunner tasks = new TaskRunner("requests");
+
+    DataJobs(SimulatedWorld world, SimulatedRepository repository) {
+        this.repository = repository;
+        this.world = world;
+    }
+
+    List<OperationJob> on(JobHost host) {
+        return threads.on(host, this::jobs);
+    }
+
+    private List<OperationJob> jobs(JobThread thread) {
+        JobHost host = thread.host();
+        Clock clock = host.body().clock();
+        StoreSealer seals = ScriptCommandParser.SEALS;
+        JobCommandRunner steps = thread.commands();
+        BlobStore blobs = SimulatedImages.blobs();
+        NodeRequestBroker broker = new SimulatedNodeRequests(world, thread, repository, tasks).broker();
+        var deploys = new ProjectDeployJob(
+                new ImagePullJob(new ImageReceiver(broker, steps, blobs), seals::open, clock),
+                new RolloutJob(broker, clock, host.time(), thread::pause),
+                steps,
+                blobs,
+                seals);
+        var dependencies = new JobDependencies(
+                steps,
+                broker,
+                seals,
+                blobs,
+                new PendingSshCredentials(clock::nanos),
+                new JoinCommandFormatter(
+                        DataJobs::unused, DataJobs::unused, host.body().machine()),
+                world.products().workloads(new ClusterMetrics()),
+                clock,
+                host.time(),
+                tasks);
+        List<OperationJob> all = new ArrayList<>(List.of(
+                deploys,
+                new ProjectDeleteJob(steps, thread::pause, seals),
+                new ProjectBackupJob(dependencies),
+                new ProjectRestoreJob(dependencies, deploys)));
+        Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, broker, steps)));
+        return all;
+    }
+
+    @SuppressWarnings("TypeParameterUnusedInFormals")
+    private static <T> T unused() {
+        throw new IllegalStateException("None of these jobs lets a machine join.");
+    }
+
+    @Override
+    public void close() {
+        threads.close();
+        tasks.close();
+    }
+}

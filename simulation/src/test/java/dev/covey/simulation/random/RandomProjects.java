@@ -1,0 +1,148 @@
+package dev.covey.simulation.random;
+
+import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.elastic.ProjectSpec;
+import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.client.ScriptLine;
+import dev.covey.simulation.client.SimulatedClient;
+import dev.covey.simulation.worker.SimulatedImages;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * What a developer does to a project at random: deploys that change, rename or break a service or that add a volume or
+ * protection, rollbacks, and deletions. Like a pipeline, it confirms everything. For one thread.
+ */
+final class RandomProjects {
+    /**
+     * Whether the database's image declares a VOLUME. It is off, because a rename and an automatic rollback lose the
+     * data that such an image writes outside a volume.
+     */
+    private static final boolean IMAGE_DECLARES_VOLUME = false;
+
+    private static final String NAME = "shop";
+    private static final Duration STEP = Duration.ofSeconds(5);
+
+    /** Longer than a deploy and its rollback may wait. */
+    private static final Duration MAX_OPERATION = Duration.ofMinutes(30);
+
+    private final ClusterSimulation simulation;
+    private final SeededRandom random;
+    private Optional<SimulatedClient.Result> answer = Optional.empty();
+    private int requests;
+    private int revision;
+    private String database = "db";
+    private boolean volume;
+    private boolean protect;
+
+    /** Must be called before the simulation starts. */
+    RandomProjects(ClusterSimulation simulation, SeededRandom random) {
+        this.simulation = simulation;
+        this.random = random;
+        simulation.image(
+                "postgres:17",
+                new SimulatedImages.Behavior(false, IMAGE_DECLARES_VOLUME ? List.of("/data") : List.of()));
+        simulation.image("app:1", SimulatedImages.Behavior.PLAIN);
+        simulation.image("app:broken", new SimulatedImages.Behavior(true, List.of()));
+        volume = random.percent(50);
+    }
+
+    /** Deploys the first version, with which the story begins. */
+    void begin() {
+        deploy("app:1");
+    }
+
+    /** Asks for a change now and then, unless the project is busy. */
+    void step() {
+        if (!random.percent(12) || isBusy()) {
+            return;
+        }
+        switch (random.below(8)) {
+            case 0 -> ask("rollback " + NAME);
+            case 1 -> ask("delete " + NAME + (random.percent(50) ? " volumes" : ""));
+            default -> {
+                change();
+                deploy(random.percent(25) ? "app:broken" : "app:1");
+            }
+        }
+    }
+
+    private void change() {
+        switch (random.below(4)) {
+            case 0 -> database = database.equals("db") ? "store" : "db";
+            case 1 -> volume = true;
+            case 2 -> protect = volume || IMAGE_DECLARES_VOLUME;
+            default -> revision++;
+        }
+    }
+
+    /**
+     * Waits for the last operation, and then deploys a sound version to a healthy cluster. Returns what did not hold.
+     *
+     * @param pass lets time pass
+     */
+    List<String> settle(Consumer<Duration> pass) {
+        awaitIdle(pass);
+        deploy("app:1");
+        awaitIdle(pass);
+        if (answer.filter(SimulatedClient.Result.Made.class::isInstance).isEmpty()) {
+            return List.of("the last deploy has the answer " + answer);
+        }
+        OperationStatus last = operations()
+                .max(Comparator.comparingLong(Resource::revision))
+                .flatMap(Resource::status)
+                .orElseThrow();
+        return last.state() == OperationStatus.State.SUCCEEDED
+                ? List.of()
+                : List.of("the last deploy is %s: %s".formatted(last.state(), last.result()));
+    }
+
+    private void awaitIdle(Consumer<Duration> pass) {
+        long steps = MAX_OPERATION.dividedBy(STEP);
+        do {
+            pass.accept(STEP);
+        } while (isBusy() && --steps > 0);
+    }
+
+    private Stream<Resource<OperationSpec, OperationStatus>> operations() {
+        return simulation.newest().list(CoreKinds.OPERATION).stream()
+                .filter(operation -> operation.spec().parameters().containsKey(ProjectSpec.PARAMETER));
+    }
+
+    private boolean isBusy() {
+        return operations()
+                .anyMatch(operation -> operation
+                        .status()
+                        .filter(status -> status.state().ended())
+                        .isEmpty());
+    }
+
+    private void deploy(String web) {
+        ask("deploy %s %s=postgres:17,env=REVISION=%d%s%s web=%s,needs=%s"
+                .formatted(
+                        NAME,
+                        database,
+                        revision,
+                        volume ? ",volume=data:/data" : "",
+                        protect ? ",protect" : "",
+                        web,
+                        database));
+    }
+
+    private void ask(String words) {
+        answer = Optional.empty();
+        String via = simulation.group().leader().orElse("n1");
+        simulation.ask(
+                "project-" + ++requests,
+                via,
+                ScriptLine.of("project " + words + " yes"),
+                result -> answer = Optional.of(result));
+    }
+}
