@@ -18,4 +18,9 @@ public interface ResourceSpec {
     default Optional<String> noun() {
         return Optional.empty();
     }
+
+    /** Returns whether only an entry of the trash stands for it, so that the API does not show it. */
+    default boolean inTrash() {
+        return false;
+    }
 }

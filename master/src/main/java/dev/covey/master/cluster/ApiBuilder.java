@@ -25,6 +25,7 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.master.platform.trash.TrashEndpoints;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
 import java.time.Duration;
@@ -53,6 +54,7 @@ public final class ApiBuilder {
     private final ConsoleAccess access;
     private final List<ApiEndpoint> endpoints = new ArrayList<>();
     private final List<Function<ApiRequest, Optional<ApiResponse>>> publicPages = new ArrayList<>();
+    private final TrashEndpoints trash = new TrashEndpoints();
     private final List<Function<ApiService.PublicListen, ApiService>> services = new ArrayList<>();
     private final List<Runnable> everyMinute = new ArrayList<>();
     private UnaryOperator<ApiEndpoint> guard = UnaryOperator.identity();
@@ -260,5 +262,10 @@ public final class ApiBuilder {
     /** Passes every endpoint through a guard, including those that are added later. */
     void guardAll(UnaryOperator<ApiEndpoint> rule) {
         guard = rule;
+    }
+
+    /** Returns the trash, to which a product adds its restorers. */
+    public TrashEndpoints trash() {
+        return trash;
     }
 }

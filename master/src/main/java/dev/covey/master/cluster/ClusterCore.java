@@ -39,6 +39,7 @@ import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
 import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.master.platform.trash.TrashExpiryController;
 import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
@@ -57,6 +58,7 @@ final class ClusterCore implements Product {
     @Override
     public void addTo(ApiBuilder api) {
         new CoreEndpoints(api).addAll();
+        api.add(api.trash().endpoints(api.executor(), api.kinds()));
     }
 
     @Override
@@ -80,7 +82,8 @@ final class ClusterCore implements Product {
                 new OutboxController(),
                 new VirtualIpController(context.self()),
                 new DnsNameController(context.products().serviceNames()),
-                new PruningController());
+                new PruningController(),
+                new TrashExpiryController(context.products().rowsLeftInTrash()));
         term.onNodeHeard((engine, node) -> engine.requeue(MembershipController.NAME, node));
 
         Store store = context.store().store();

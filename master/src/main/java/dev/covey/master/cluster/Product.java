@@ -41,6 +41,11 @@ public interface Product {
         return List.of();
     }
 
+    /** Returns the prefixes of the rows that its entries of the trash leave where they are. */
+    default List<String> rowsLeftInTrash() {
+        return List.of();
+    }
+
     /** Returns what the firewall must know about it. Its port claims are declared by its specifications. */
     default Optional<FirewallSource> firewall() {
         return Optional.empty();

@@ -79,6 +79,13 @@ public record ProductSet(List<Product> products) {
         return dispatch.build();
     }
 
+    /** Returns the prefixes of the rows that entries of the trash leave where they are. */
+    public List<String> rowsLeftInTrash() {
+        return products.stream()
+                .flatMap(product -> product.rowsLeftInTrash().stream())
+                .toList();
+    }
+
     List<DataLossRule> dataLossRules() {
         return withCore().flatMap(product -> product.dataLossRules().stream()).toList();
     }

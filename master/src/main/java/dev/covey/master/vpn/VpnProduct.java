@@ -46,6 +46,7 @@ import dev.covey.master.vpn.inbounds.InboundStatusController;
 import dev.covey.master.vpn.inbounds.SiteProbe;
 import dev.covey.master.vpn.limits.NodeQuotaController;
 import dev.covey.master.vpn.limits.ResellerQuotaController;
+import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.limits.UserLimitController;
 import dev.covey.master.vpn.listeners.SubscriptionAssigner;
 import dev.covey.master.vpn.probes.ProbeCoordinator;
@@ -69,6 +70,7 @@ import dev.covey.master.vpn.uploads.ImportUploads;
 import dev.covey.master.vpn.users.PlanKind;
 import dev.covey.master.vpn.users.UserKind;
 import dev.covey.master.vpn.users.UserLinkEndpoints;
+import dev.covey.master.vpn.users.UserRestorer;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -94,6 +96,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
         api.add(PlanKind.declare());
         api.add(ImportedUserWrites.addTo(UserKind.declare(seals), seals));
         api.add(new PanelKind(seals).declare());
+        api.trash().add(new UserRestorer());
 
         CommandExecutor executor = api.executor();
         api.add(new TopologyEndpoint(executor).endpoint());
@@ -201,6 +204,11 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
     public List<DataLossRule> dataLossRules() {
         return Stream.concat(Stream.of(CachedEntries.RULE, EndedExits.RULE), EndedAddresses.RULES.stream())
                 .toList();
+    }
+
+    @Override
+    public List<String> rowsLeftInTrash() {
+        return List.of(UsageCounter.PREFIX);
     }
 
     @Override

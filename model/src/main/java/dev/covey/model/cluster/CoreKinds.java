@@ -37,12 +37,15 @@ public final class CoreKinds {
     public static final TypedKind<WebhookSpec, NoStatus> WEBHOOK =
             new TypedKind<>("webhook", "webhooks", WebhookSpec.class, NoStatus.class);
 
+    public static final TypedKind<TrashSpec, NoStatus> TRASH =
+            new TypedKind<>("trash", "trash", TrashSpec.class, NoStatus.class, Kind.Trait.UNNAMED, Kind.Trait.NUMEROUS);
+
     /** Selects the cluster that the store belongs to. */
     public static final Type<OwnClusterSpec, ClusterStatus> OWN_CLUSTER = CLUSTER.variant(OwnClusterSpec.class);
 
     /** All kinds of this class. */
     public static final List<Kind> ALL =
-            List.of(CLUSTER, NODE, JOIN_STRING, OPERATION, EVENT, ADMIN, SESSION, TOKEN, AUDIT, WEBHOOK);
+            List.of(CLUSTER, NODE, JOIN_STRING, OPERATION, EVENT, ADMIN, SESSION, TOKEN, AUDIT, WEBHOOK, TRASH);
 
     private CoreKinds() {}
 }

@@ -3,6 +3,7 @@ package dev.covey.node.context;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.requests.TaskException;
+import dev.covey.master.platform.trash.TrashRows;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
@@ -176,7 +177,9 @@ public final class NodeImageStore {
      */
     public void follow(Resources resources) {
         var all = resources.list(GuestKinds.IMAGE).stream().map(Resource::spec).toList();
-        Set<String> digests = all.stream()
+        var kept = Stream.concat(all.stream(), TrashRows.allSaved(resources.view(), GuestKinds.IMAGE))
+                .toList();
+        Set<String> digests = kept.stream()
                 .flatMap(image -> image.blobs().stream())
                 .map(ImageBlob::digest)
                 .collect(Collectors.toSet());
@@ -184,7 +187,7 @@ public final class NodeImageStore {
         if (all.size() == resources.view().ids(GuestKinds.IMAGE).size()) {
             keep(User.MASTER, digests);
         }
-        for (ImageBlob blob : all.stream()
+        for (ImageBlob blob : kept.stream()
                 .filter(ImageSpec::complete)
                 .flatMap(image -> image.blobs().stream())
                 .distinct()

@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -215,5 +216,16 @@ public final class Resources implements ResourceLookup {
     /** Returns a resource of any kind, if it exists. */
     public Optional<? extends Resource<?, ?>> get(Key key) {
         return get(key.kind().type(), key.id());
+    }
+
+    /** Returns a name that no resource of a kind has: the wanted one, or that with a number. */
+    public String freeName(Kind kind, String wanted) {
+        String base = DisplayNames.prefix(wanted, DisplayNames.MAX_LENGTH - 8);
+        return IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number ->
+                        number == 1 ? DisplayNames.prefix(wanted, DisplayNames.MAX_LENGTH) : base + "-" + number)
+                .filter(name -> view.get(Key.nameRow(kind, name)).isEmpty())
+                .findFirst()
+                .orElseThrow();
     }
 }

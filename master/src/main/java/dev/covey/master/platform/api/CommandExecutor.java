@@ -87,7 +87,7 @@ public final class CommandExecutor {
     private void requireVisible(CommandActor actor, Key subject) {
         boolean hidden = reader.local()
                 .getIfReadable(subject.kind().type(), subject.id())
-                .filter(resource -> !actor.sees(resource))
+                .filter(resource -> !resource.spec().inTrash() && !actor.sees(resource))
                 .isPresent();
         if (hidden) {
             throw new ProblemException(new Problem.NotFound(subject.kind(), subject.id()));

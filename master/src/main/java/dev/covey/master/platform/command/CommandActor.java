@@ -51,7 +51,9 @@ public record CommandActor(String name, AccessRole permission, String owner, Tok
 
     /** Returns whether a resource exists for it. A reseller sees their users, and the plans and routes to give them. */
     public boolean sees(Resource<?, ?> resource) {
-        return !isReseller() || (resource.spec() instanceof ResellerVisible visible && visible.isVisibleTo(owner));
+        return !resource.spec().inTrash()
+                && (!isReseller()
+                        || (resource.spec() instanceof ResellerVisible visible && visible.isVisibleTo(owner)));
     }
 
     /** Returns the resource with this id or name. One that it does not see is refused as a missing one is. */

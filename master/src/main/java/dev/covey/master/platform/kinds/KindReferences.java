@@ -31,8 +31,12 @@ record KindReferences(Collection<ResourceKind<?, ?>> kinds) {
             Resource<?, ?> old = target.apply(context.resources());
             List<ResourceKind<?, ?>> referring =
                     kinds.stream().filter(kind -> kind.mayReferTo(old.kind())).toList();
-            List<String> users = referring.stream()
-                    .flatMap(kind -> kind.namesReferringTo(old.key(), context.resources()))
+            List<Resource<?, ?>> all = referring.stream()
+                    .<Resource<?, ?>>flatMap(kind -> kind.referringTo(old.key(), context.resources()))
+                    .toList();
+            List<String> users = all.stream()
+                    .filter(user -> !user.spec().inTrash())
+                    .map(Resource::name)
                     .sorted()
                     .toList();
             if (!users.isEmpty()) {
@@ -41,6 +45,12 @@ record KindReferences(Collection<ResourceKind<?, ?>> kinds) {
                         "in_use",
                         "'%s' is in use by '%s'%s. Change or delete them first."
                                 .formatted(old.name(), users.getFirst(), more));
+            }
+            if (!all.isEmpty()) {
+                throw CommandPreconditions.conflict(
+                        "in_use",
+                        "'%s' has a %s that is in the trash. See 'covey trash list', and empty it first."
+                                .formatted(old.name(), all.getFirst().noun()));
             }
             CommandPlan plan = deletion.plan(context);
             referring.forEach(kind -> plan.builder().expectUnchanged(Key.specPrefix(kind.kind())));

@@ -383,10 +383,9 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         return references.stream().anyMatch(reference -> reference.target() == target);
     }
 
-    Stream<String> namesReferringTo(Key target, Resources resources) {
+    Stream<Resource<S, T>> referringTo(Key target, Resources resources) {
         return resources.stream(type)
-                .filter(resource -> references(resource, resources).contains(target))
-                .map(Resource::name);
+                .filter(resource -> references(resource, resources).contains(target));
     }
 
     /** Returns what the resource with this id refers to; nothing if it does not exist. */

@@ -2,6 +2,7 @@ package dev.covey.master.vpn.assignments;
 
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.platform.dispatch.DispatchMailbox;
+import dev.covey.master.platform.trash.TrashRows;
 import dev.covey.master.vpn.assignments.NodeLedger.BatchResult;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Epoch;
@@ -170,7 +171,7 @@ final class UsageLedger {
     }
 
     /**
-     * Deletes the counter of a deleted user.
+     * Deletes the counter of a deleted user, unless the trash has the user.
      *
      * @param owner the id of the administrator who is still charged for their traffic; empty for none
      */
@@ -185,7 +186,9 @@ final class UsageLedger {
         }
         counters.remove(number);
         outstanding.remove(number);
-        deletions.add(new RowMutation.Delete(UsageCounter.row(number)));
+        if (!TrashRows.holds(store.view(), UsageCounter.row(number))) {
+            deletions.add(new RowMutation.Delete(UsageCounter.row(number)));
+        }
     }
 
     /** Deletes the mark of a deleted node. */
@@ -265,7 +268,10 @@ final class UsageLedger {
     private void send(PendingUsageCommit going, long nanos) {
         asking = true;
         Map<Long, UsageCounter> totals = going.counters(this::counter);
-        totals.keySet().removeIf(number -> formerOwners.containsKey(number) || !counters.containsKey(number));
+        totals.keySet()
+                .removeIf(number -> (formerOwners.containsKey(number)
+                                && catalog.account(number).isEmpty())
+                        || !counters.containsKey(number));
         LongFunction<String> ownerOf = number -> catalog.account(number)
                 .map(UserAssignment::owner)
                 .orElseGet(() -> formerOwners.getOrDefault(number, ""));

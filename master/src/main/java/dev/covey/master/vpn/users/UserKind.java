@@ -10,6 +10,7 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.master.platform.trash.TrashBin;
 import dev.covey.master.vpn.addresses.LastFetch;
 import dev.covey.master.vpn.devices.UserDevices;
 import dev.covey.master.vpn.imported.ImportedView;
@@ -23,6 +24,7 @@ import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Resource;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.vpn.UserSettings;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
@@ -64,7 +66,14 @@ public final class UserKind {
                                         seals))
                         .completing(PlanTerms::complete))
                 .afterCreation(LINK_HINT)
-                .delete("Deletes a user and closes their connections.", UserKind::delete)
+                .delete(
+                        new Verb(
+                                "delete",
+                                "Moves a user to the trash, and closes their connections.",
+                                "is in the trash",
+                                "Undo this with: covey trash restore user/%s",
+                                false),
+                        UserKind::delete)
                 .action(
                         new Verb(
                                 "reset",
@@ -194,9 +203,14 @@ public final class UserKind {
     private static CommandPlan delete(Resource<UserSpec, UserStatus> user, ResourceChange change) {
         UserDevices.forgetAll(change.builder(), change.resources().view(), user.id());
         LastFetch.forget(change.builder(), change.resources().view(), user.id());
-        change.builder()
-                .delete(user)
-                .delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()));
+        change.builder().delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()));
+        TrashBin bin = TrashBin.of(change.context(), change.builder(), user, TrashSpec.TrashCause.DELETED);
+        bin.copyDeleted();
+        bin.copy(user.key().statusRow());
+        bin.move(user);
+        bin.leave(UsageCounter.row(user.spec().number()));
+        bin.describe(entry -> entry.withOwner(user.spec().settings().owner().orElse("")));
+        bin.close();
         return change.plan("name " + user.name());
     }
 
