@@ -78,4 +78,13 @@ public final class DiskReserve {
             }
         };
     }
+
+    /**
+     * Returns how much to free on a disk that has reached its reserve; 0 for any other. Covey stops its own writes at
+     * the reserve, so a disk counts as there a little before.
+     */
+    public static long lackingBytes(long totalBytes, long freeBytes) {
+        long reserve = bytes(totalBytes);
+        return freeBytes < reserve + reserve / 4 ? 2 * reserve - freeBytes : 0;
+    }
 }

@@ -27,7 +27,7 @@ record AppliedSettings(Path directory) {
     /** The settings that need a new container, by their names in the API. */
     private static final Map<String, Function<InstanceItem, Object>> FIXED = new TreeMap<>(Map.of(
             "name", InstanceItem::getName,
-            "image", InstanceItem::getImage,
+            "image", item -> List.of(item.getImage(), rootOf(item)),
             "command", InstanceItem::getCommandList,
             "environment", InstanceItem::getEnvironmentList,
             "ports", InstanceItem::getPortsList,
@@ -117,5 +117,17 @@ record AppliedSettings(Path directory) {
         } catch (ProblemException e) {
             throw new InstanceException(e);
         }
+    }
+
+    /** Returns whether two assignments have the same own files. Each version of a service starts from its image. */
+    static boolean hasSameRoot(InstanceItem old, InstanceItem next) {
+        return old.getImage().equals(next.getImage())
+                && old.getUpdatedAtMillis() == next.getUpdatedAtMillis()
+                && rootOf(old).equals(rootOf(next));
+    }
+
+    /** Returns the id of a container's own files. */
+    static String rootOf(InstanceItem instance) {
+        return instance.getRoot().isEmpty() ? instance.getId() : instance.getRoot();
     }
 }

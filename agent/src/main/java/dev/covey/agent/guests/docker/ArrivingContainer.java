@@ -37,8 +37,8 @@ final class ArrivingContainer implements MigrationEngine.Arrival {
         this.engine = engine;
         this.instance = instance;
         this.configuration = configuration.clone();
-        this.root = engine.scratch(instance.getId(), DockerEngine.ScratchFile.ROOT);
-        this.changes = engine.scratch(instance.getId(), DockerEngine.ScratchFile.CHANGES);
+        this.root = engine.data().scratch(instance.getId(), ContainerData.ScratchFile.ROOT);
+        this.changes = engine.data().scratch(instance.getId(), ContainerData.ScratchFile.CHANGES);
     }
 
     @Override

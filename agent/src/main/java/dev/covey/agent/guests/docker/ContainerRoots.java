@@ -8,6 +8,7 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -20,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -70,6 +72,12 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
 
     /** Writes a container's files as a tar file, without those in Covey's volumes. */
     public void export(String instance, Path file) throws InstanceException {
+        export(instance, file, List.of());
+    }
+
+    /** The same without some directories, given by their absolute paths. */
+    void export(String instance, Path file, List<String> leftOut) throws InstanceException {
+        List<String> omitted = leftOut.stream().map(ContainerRoots::plain).toList();
         access.call("to save the container's files", docker -> {
             JsonNode container = docker.inspect(instance);
             SortedMap<String, Path> volumes = new TreeMap<>(anonymousVolumes(container));
@@ -77,7 +85,9 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
                 // Podman fills a volume at the first start. Until then, its files are in the root.
                 volumes.values().removeIf(data -> Arrays.equals(data.toFile().list(), new String[0]));
             }
-            List<String> anonymous = List.copyOf(volumes.keySet());
+            volumes.keySet().removeAll(omitted);
+            List<String> anonymous =
+                    Stream.concat(volumes.keySet().stream(), omitted.stream()).toList();
             try (TarArchiveOutputStream tar = createTar(file)) {
                 try (InputStream root = openRoot(instance)) {
                     append(root, "", anonymous, _ -> {}, tar);
@@ -149,8 +159,12 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
     static TarArchiveOutputStream createTar(Path file) throws IOException {
         Files.deleteIfExists(file);
         DiskFiles.extend(file, 0);
-        TarArchiveOutputStream tar =
-                new TarArchiveOutputStream(new BufferedOutputStream(DiskReserve.newOutputStream(file)));
+        return tarTo(DiskReserve.newOutputStream(file));
+    }
+
+    /** Returns a writer of a tar archive with names and numbers of any length. */
+    static TarArchiveOutputStream tarTo(OutputStream out) {
+        TarArchiveOutputStream tar = new TarArchiveOutputStream(new BufferedOutputStream(out, 1 << 16));
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
         tar.setAddPaxHeadersForNonAsciiNames(true);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the states of one node's containers from the engine. Thread-safe; blocks. */
-record ContainerStates(String node, OwnDisks disks) {
+record ContainerStates(String node, OwnDisks disks, ContainerData data) {
     /** Returns the containers by the ids of their instances. */
     Map<String, Container> list(DockerConnection docker) throws IOException {
         return docker.readEach(node, Listed.ALL, (instance, entry) -> {
@@ -20,9 +20,8 @@ record ContainerStates(String node, OwnDisks disks) {
             Container container = running || disks.isUnavailable(instance)
                     ? new Container(id, running, running ? 0 : -1)
                     : exited(docker, id);
-            return Optional.of(container.declaring(ContainerRoots.anonymousVolumes(entry).keySet().stream()
-                    .map(path -> "/" + path)
-                    .toList()));
+            return Optional.of(container.declaring(
+                    data.describe(docker, instance, entry, !running && !disks.isUnavailable(instance))));
         });
     }
 

@@ -238,4 +238,9 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
             return false;
         }
     }
+
+    /** Returns the disk space of a container's own files, with the engine's volumes. */
+    long ownBytes(String instance) throws IOException {
+        return du("-B1", paths(instance, access.inspect(instance)));
+    }
 }

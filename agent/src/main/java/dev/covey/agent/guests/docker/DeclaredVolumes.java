@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Hands the directories that an image declares with VOLUME from one container of an instance to the next, as Docker
- * Compose does. The engine keeps them in anonymous volumes. They are recorded before their container is deleted, so a
- * crash loses none. Thread-safe.
+ * Hands the engine's anonymous volumes from one container of an instance to the next, until their data has moved into
+ * Covey's volumes. Containers of release 0.2.0 have them, and those on a worker that cannot have volumes. They are
+ * recorded before their container is deleted, so a crash loses none. Thread-safe.
  *
  * @param directory holds one file for each instance that has such volumes from an earlier container
  */
@@ -118,14 +118,26 @@ record DeclaredVolumes(Path directory) {
     /** Deletes the recorded volumes of an instance that has no container. */
     void delete(DockerConnection docker, String instance) throws IOException {
         for (EngineVolume volume : of(instance)) {
-            try {
-                docker.request("DELETE", "/volumes/" + volume.name()).send();
-            } catch (EngineRequest.Refused e) {
-                e.rethrowUnless(404); // deleted with its container
-            }
+            erase(docker, volume);
         }
         SecretFile.delete(copiesFile(instance));
         SecretFile.delete(file(instance));
+    }
+
+    /** Deletes a recorded volume whose data has moved. A crash leaves only a record, whose deletion is repeated. */
+    void drop(DockerConnection docker, String instance, EngineVolume moved) throws IOException {
+        erase(docker, moved);
+        SecretFile.writeJson(
+                file(instance),
+                of(instance).stream().filter(each -> !each.equals(moved)).toArray(EngineVolume[]::new));
+    }
+
+    private static void erase(DockerConnection docker, EngineVolume volume) throws IOException {
+        try {
+            docker.request("DELETE", "/volumes/" + volume.name()).send();
+        } catch (EngineRequest.Refused e) {
+            e.rethrowUnless(404); // deleted with its container
+        }
     }
 
     private Path file(String instance) {

@@ -5,6 +5,7 @@ import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.instances.RootTrash;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.PublishedPorts;
 import dev.covey.agent.guests.volumes.VolumeMounts;
@@ -13,10 +14,8 @@ import dev.covey.agent.platform.host.ContainerIds;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
-import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -28,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -69,6 +69,8 @@ public final class DockerEngine implements InstanceEngine {
     private final ContainerMounts mounts;
     private final DeclaredVolumes declared;
     private final ContainerRoots roots;
+    private final KeptRoots kept;
+    private final ContainerData data;
     private final ImageLoader images;
     private final RegistryPulls pulls;
     private final UserNamespaces users;
@@ -91,15 +93,6 @@ public final class DockerEngine implements InstanceEngine {
      * @param directory for this engine's own files
      */
     public record Storage(Path directory, VolumeStore volumes, VolumeMounts mounts) {}
-
-    /** The temporary archives that an instance can have. */
-    enum ScratchFile {
-        ROOT,
-        CHANGES,
-        SNAPSHOT,
-        OLD_VOLUME,
-        NEW_VOLUME
-    }
 
     /**
      * Runs the containers of one node.
@@ -146,6 +139,8 @@ public final class DockerEngine implements InstanceEngine {
         this.profile = new AppArmorProfile(programs);
         this.profileKeeper = host.keeper();
         this.roots = new ContainerRoots(access, repository + "-root", usage());
+        this.kept = new KeptRoots(storage, roots, networks, clock);
+        this.data = new ContainerData(storage, roots, mounts.archives(), kept, programs);
         this.images = new ImageLoader(access, repository);
         this.pulls = new RegistryPulls(access);
     }
@@ -175,7 +170,7 @@ public final class DockerEngine implements InstanceEngine {
     public Map<String, Container> containers() throws InstanceException {
         disks.mountAll();
         access.reapExecs();
-        Map<String, Container> all = access.call("to list containers", new ContainerStates(node, disks)::list);
+        Map<String, Container> all = access.call("to list containers", new ContainerStates(node, disks, data)::list);
         if (choice.isSystemEngine() && all.values().stream().anyMatch(Container::running)) {
             networkKeeper.watch(networking);
             forwardsKeeper.watch(staleForwards);
@@ -213,7 +208,7 @@ public final class DockerEngine implements InstanceEngine {
         return (applied.find(instance).isPresent() && exists(roots.image(instance)))
                 || exists(roots.baseImage(instance))
                 || !declared.of(instance).isEmpty()
-                || Files.exists(scratch(instance, ScratchFile.ROOT));
+                || Files.exists(data.scratch(instance, ContainerData.ScratchFile.ROOT));
     }
 
     /** The settings are the first thing that is written, and the last that is deleted. */
@@ -231,7 +226,7 @@ public final class DockerEngine implements InstanceEngine {
     private String imageOf(InstanceItem instance) throws InstanceException {
         String root = roots.image(instance.getId());
         boolean same = applied.find(instance.getId())
-                .filter(old -> hasSameDisk(old, instance))
+                .filter(old -> AppliedSettings.hasSameRoot(old, instance))
                 .isPresent();
         return same && exists(root) ? root : images.name(instance.getImage());
     }
@@ -286,7 +281,11 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public void create(InstanceItem instance) throws InstanceException {
-        String image = imageOf(instance);
+        boolean returns = kept.has(instance);
+        if (returns) {
+            kept.load(instance);
+        }
+        String image = returns ? roots.image(instance.getId()) : imageOf(instance);
         // A root image has the files already, and the user may have changed them since.
         boolean bootstrap = !image.equals(roots.image(instance.getId()))
                 || applied.find(instance.getId())
@@ -363,12 +362,7 @@ public final class DockerEngine implements InstanceEngine {
 
     /** Returns whether the container's files come from the image that is assigned to it now. */
     boolean hasAssignedImage(InstanceItem instance) throws InstanceException {
-        return hasSameDisk(applied.of(instance), instance);
-    }
-
-    /** Each version of a cluster starts from its image, as a new instance would. */
-    private static boolean hasSameDisk(InstanceItem old, InstanceItem next) {
-        return old.getImage().equals(next.getImage()) && old.getUpdatedAtMillis() == next.getUpdatedAtMillis();
+        return AppliedSettings.hasSameRoot(applied.of(instance), instance);
     }
 
     /** Returns the access to the containers' own files. */
@@ -376,41 +370,27 @@ public final class DockerEngine implements InstanceEngine {
         return roots;
     }
 
-    /** A rebuild has three more copies of the files at once: the archive, the engine's copy of it, and the image. */
-    void requireRoomToRebuild(String instance) throws InstanceException {
-        long bytes = 3 * usage().copiedBytes(instance);
-        if (!DiskReserve.hasRoom(storage.directory(), bytes)) {
-            throw new InstanceException(
-                    "New settings need a copy of the container's files, and its worker lacks the %d MB for that. Free space there, or undo the change."
-                            .formatted(bytes / 1_000_000));
-        }
+    ContainerData data() {
+        return data;
     }
 
-    /** The root image exists before the container is deleted, so a crash loses nothing. */
+    @Override
+    public Optional<RootTrash> trash() {
+        return Optional.of(kept);
+    }
+
+    @Override
+    public OptionalLong movableBytes(String instance) throws InstanceException {
+        return access.call("to measure the container's data", docker -> data.movableBytes(docker, instance));
+    }
+
     @Override
     public void rebuild(InstanceItem instance) throws InstanceException {
         String id = instance.getId();
         Optional<String> previous = access.call("to look up an image", docker -> docker.imageId(roots.image(id)));
-        boolean keepsDisk = hasAssignedImage(instance);
-        if (keepsDisk) {
-            requireRoomToRebuild(id);
-            Path file = scratch(id, ScratchFile.ROOT);
-            try {
-                roots.export(id, file);
-                roots.load(id, file, roots.configuration(id));
-            } finally {
-                SecretFile.delete(file);
-            }
-        }
-        boolean fills = mustFillFromOldDisk(instance);
+        boolean handsOver = data.secure(instance, disks.isUnwanted(instance));
         access.call("to replace the container", docker -> {
-            if (!keepsDisk) {
-                declared.keep(docker, id);
-            }
-            if (fills) {
-                fillVolumes(instance);
-            }
-            removeContainer(docker, id, keepsDisk);
+            removeContainer(docker, id, !handsOver);
             if (previous.isPresent() && !previous.equals(docker.imageId(roots.image(id)))) {
                 images.remove(previous.get());
             }
@@ -428,20 +408,8 @@ public final class DockerEngine implements InstanceEngine {
     private boolean mustFillFromOldDisk(InstanceItem instance) throws InstanceException {
         return instance.getVersion() == 0
                 && applied.find(instance.getId())
-                        .filter(old -> !hasSameDisk(old, instance))
+                        .filter(old -> !AppliedSettings.hasSameRoot(old, instance))
                         .isPresent();
-    }
-
-    private void fillVolumes(InstanceItem instance) throws IOException {
-        String id = instance.getId();
-        new VolumeFiller(roots, storage.mounts(), declared, mounts.archives(), programs)
-                .fill(instance, scratch(id, ScratchFile.OLD_VOLUME), scratch(id, ScratchFile.NEW_VOLUME));
-    }
-
-    /** Returns the path of a temporary archive, which is deleted with the instance at the latest. */
-    Path scratch(String instance, ScratchFile file) {
-        SecretFile.ensurePrivateDirectory(storage.directory());
-        return storage.directory().resolve(instance + "." + EnumNames.of(file) + ".tar");
     }
 
     /** Returns the id that a running container's first process has on this machine. */
@@ -465,7 +433,7 @@ public final class DockerEngine implements InstanceEngine {
         }
         try {
             new ContainerSnapshot(roots, instance, created.getCommandList())
-                    .write(scratch(instance, ScratchFile.SNAPSHOT), to);
+                    .write(data.scratch(instance, ContainerData.ScratchFile.SNAPSHOT), to);
         } finally {
             inSnapshot.remove(instance);
         }
@@ -489,7 +457,8 @@ public final class DockerEngine implements InstanceEngine {
                 // The engine does not say which file is missing if it cannot mount one.
                 networks.restoreHostsFile(created);
                 mounts.secrets().write(created);
-                fillVolumes(instance);
+                kept.discard(created);
+                data.fillVolumes(docker, instance);
                 boolean mapped = UserNamespaces.has(docker, instance.getId());
                 mounts.archives().assignOwners(instance, mapped ? ContainerIds.FIRST : 0);
                 if (mapped) {
@@ -548,7 +517,10 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public void remove(String instance) throws InstanceException {
-        new SupersededFiles(this, storage.volumes()).save(applied.find(instance));
+        Optional<InstanceItem> created = applied.find(instance);
+        if (created.isPresent() && kept.wants(created.get()) && containers().containsKey(instance)) {
+            kept.saveLeaving(created.get());
+        }
         access.call("to delete the container", docker -> {
             removeContainer(docker, instance, true);
             networks.prune(docker);
@@ -556,8 +528,8 @@ public final class DockerEngine implements InstanceEngine {
         });
         PublishedPorts.resetUdpFlows(programs, applied.ports(instance));
         mounts.delete(instance);
-        for (ScratchFile file : ScratchFile.values()) {
-            SecretFile.delete(scratch(instance, file));
+        for (ContainerData.ScratchFile file : ContainerData.ScratchFile.values()) {
+            SecretFile.delete(data.scratch(instance, file));
         }
         applied.delete(instance);
         sizes.forget(instance);

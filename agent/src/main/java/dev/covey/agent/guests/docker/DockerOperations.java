@@ -119,7 +119,7 @@ record DockerOperations(
     @Override
     public void checkRestart(InstanceItem instance) throws InstanceException {
         if (engine.hasRemains(instance.getId()) && engine.isOutdated(instance) && engine.hasAssignedImage(instance)) {
-            engine.requireRoomToRebuild(instance.getId());
+            engine.data().requireRoomToRebuild(instance.getId());
         }
     }
 

@@ -32,8 +32,8 @@ final class RootSender implements AutoCloseable {
         this.instance = instance;
         this.migration = migration;
         this.clock = clock;
-        this.root = engine.scratch(instance, DockerEngine.ScratchFile.ROOT);
-        this.layer = engine.scratch(instance, DockerEngine.ScratchFile.CHANGES);
+        this.root = engine.data().scratch(instance, ContainerData.ScratchFile.ROOT);
+        this.layer = engine.data().scratch(instance, ContainerData.ScratchFile.CHANGES);
     }
 
     /** A step of finding the changes. */

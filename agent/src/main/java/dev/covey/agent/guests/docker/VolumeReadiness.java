@@ -79,7 +79,8 @@ record VolumeReadiness(
         if (applied.find(instance.getId()).stream()
                 .flatMap(VolumeReadiness::volumeIds)
                 .noneMatch(volume::equals)) {
-            Optional.ofNullable(containers.get(instance.getId())).ifPresent(old -> paths.addAll(old.declaredPaths()));
+            Optional.ofNullable(containers.get(instance.getId()))
+                    .ifPresent(old -> paths.addAll(old.volumes().unmoved()));
         }
         return declared.covering(instance.getId(), path).isPresent()
                 || paths.stream().anyMatch(each -> (path + "/").startsWith(each + "/"));
@@ -93,13 +94,12 @@ record VolumeReadiness(
         }
     }
 
-    /** A container without a volume at the path has written to the original. */
+    /** A container without a volume at the path has written to the original, after a rollback in release 0.2.0. */
     private void requireNoStaleCopy(InstanceItem instance) throws InstanceException {
-        List<String> mounted = applied.find(instance.getId()).orElse(instance).getVolumesList().stream()
-                .map(VolumeItem::getPath)
-                .toList();
+        List<String> mounted =
+                volumeIds(applied.find(instance.getId()).orElse(instance)).toList();
         for (VolumeItem volume : instance.getVolumesList()) {
-            if (!mounted.contains(volume.getPath())
+            if (!mounted.contains(volume.getId())
                     && declared.copies(instance.getId()).contains(volume.getId())) {
                 throw new InstanceException(
                         "Volume '%s' is a copy from an earlier attempt, and would hide the data that was written since. Use a new volume."

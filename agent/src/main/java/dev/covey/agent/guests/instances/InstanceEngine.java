@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -26,29 +27,38 @@ public interface InstanceEngine {
     }
 
     /**
-     * The process of an instance.
+     * An existing instance.
      *
-     * @param id by which the kernel's control groups know it
-     * @param exitCode of its last run, if it does not run; negative if there is none
-     * @param reason why its last run ended, as far as the engine knows
-     * @param declaredPaths the {@code VOLUME}s of its image that are on its own disk
+     * @param id the engine's own id for it
+     * @param exitCode valid only if it is not running; negative if it is unknown
+     * @param reason why it has ended, as far as the engine knows
      */
-    record Container(
-            String id, boolean running, int exitCode, InstanceExit.ExitReason reason, List<String> declaredPaths) {
-        /** One whose image declares no {@code VOLUME}. */
+    record Container(String id, boolean running, int exitCode, InstanceExit.ExitReason reason, ImageVolumes volumes) {
+        /** Creates one whose image has no {@code VOLUME}. */
         public Container(String id, boolean running, int exitCode, InstanceExit.ExitReason reason) {
-            this(id, running, exitCode, reason, List.of());
+            this(id, running, exitCode, reason, ImageVolumes.NONE);
         }
 
-        /** Returns a copy with other {@link #declaredPaths}. */
-        public Container declaring(List<String> paths) {
-            return new Container(id, running, exitCode, reason, paths);
-        }
-
-        /** One of which the engine knows only the exit code. */
+        /** Creates one that runs, or has simply exited. */
         public Container(String id, boolean running, int exitCode) {
             this(id, running, exitCode, InstanceExit.ExitReason.EXITED);
         }
+
+        /** Returns a copy with the {@code VOLUME}s of its image. */
+        public Container declaring(ImageVolumes declared) {
+            return new Container(id, running, exitCode, reason, declared);
+        }
+    }
+
+    /**
+     * The paths of the {@code VOLUME}s of a container's image.
+     *
+     * @param unmoved those whose data is not in a volume of Covey's
+     * @param fresh whether the container has never run, and has only the files of its image
+     */
+    record ImageVolumes(List<String> all, List<String> unmoved, boolean fresh) {
+        /** Those of an image without any. */
+        public static final ImageVolumes NONE = new ImageVolumes(List.of(), List.of(), false);
     }
 
     /**
@@ -171,4 +181,17 @@ public interface InstanceEngine {
 
     /** Deletes unused images, except the given ones. */
     void keepImages(Set<String> digests) throws InstanceException;
+
+    /**
+     * Returns the size of the data in the {@link ImageVolumes#unmoved} paths; empty if this worker cannot move it into
+     * volumes.
+     */
+    default OptionalLong movableBytes(String instance) throws InstanceException {
+        return OptionalLong.empty();
+    }
+
+    /** Returns what keeps containers' own files in the trash; empty for an engine whose instances have none. */
+    default Optional<RootTrash> trash() {
+        return Optional.empty();
+    }
 }

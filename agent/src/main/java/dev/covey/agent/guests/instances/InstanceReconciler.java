@@ -47,7 +47,6 @@ public final class InstanceReconciler implements StepLoop.Step {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofSeconds(30);
-    private static final int MAX_DECLARED_PATHS = 4;
 
     /** An image that was still in use, as by an instance that waits for its restart, is tried again this often. */
     private static final Duration PRUNE_INTERVAL = Duration.ofMinutes(1);
@@ -63,8 +62,8 @@ public final class InstanceReconciler implements StepLoop.Step {
     private final String source;
     private final Map<String, InstanceLifecycle> lifecycles = new HashMap<>();
 
-    /** By the key of the assignment. They are reported also while the engine fails or rebuilds the container. */
-    private final Map<String, List<String>> declaredPaths = new HashMap<>();
+    private final ImageVolumeReports imageVolumes;
+    private final TrashedContainers trashed;
 
     /** The images kept by the last pruning; empty before this agent's first one. */
     private Optional<Set<String>> kept = Optional.empty();
@@ -129,12 +128,14 @@ public final class InstanceReconciler implements StepLoop.Step {
         this.shutdowns = new GracefulRemoval(engine, dependencies.background());
         this.starts = new OverlappingStarts(dependencies.background());
         this.source = PREFIX + engine.workload();
+        this.imageVolumes = new ImageVolumeReports(engine);
+        this.trashed = new TrashedContainers(engine, dependencies.background());
     }
 
     @Override
     public Duration step(long now) {
         report.capacity(dependencies.capacity().get());
-        DesiredState.Section section = desired.withPrefixes(PREFIX, HELD_PREFIX);
+        DesiredState.Section section = desired.withPrefixes(PREFIX, HELD_PREFIX, TrashedContainers.PREFIX);
         dependencies
                 .leases()
                 .setDesired(instances(section, "")
@@ -143,18 +144,20 @@ public final class InstanceReconciler implements StepLoop.Step {
                         .collect(Collectors.toSet()));
         Map<String, InstanceItem> wanted = own(instances(section, PREFIX));
         Map<String, InstanceItem> assigned = own(instances(section, ""));
+        Set<String> deleted = trashed.read(section, assigned.keySet());
         if (assigned.isEmpty() && (history.known().isEmpty() || !engine.isAvailable())) {
+            report.items(source + "/trash", Map.of());
             report.items(source, Map.of());
             report.disks(source, Map.of());
             return IDLE;
         }
         Map<String, ItemStatus> statuses = new TreeMap<>();
         try {
-            remember(assigned.keySet(), wanted, section.incarnation());
+            remember(assigned.keySet(), wanted, deleted, section.incarnation());
             DowngradeGuard downgrades = new DowngradeGuard(engine, wanted);
             assigned.putAll(wanted);
             Map<String, InstanceEngine.Container> containers = engine.containers();
-            containers.forEach((id, container) -> declaredPaths.put(PREFIX + id, container.declaredPaths()));
+            imageVolumes.update(wanted, containers, now);
             unwatch(assigned, containers.keySet());
             dependencies.sampler().watch(engine.workload(), wanted, containers);
             List<InstanceItem> neighbours = instances(section, PREFIX).toList();
@@ -177,19 +180,14 @@ public final class InstanceReconciler implements StepLoop.Step {
             starts.runAll(independent);
             lifecycles.keySet().retainAll(wanted.keySet());
             shutdowns.remember(wanted.values(), containers.keySet());
-            clean(assigned, containers.keySet(), section.incarnation(), now);
+            clean(assigned, deleted, containers, section.incarnation(), now);
         } catch (InstanceException e) {
             var failure = new LifecycleStatus.Outcome(ItemStatus.State.FAILED, String.valueOf(e.getMessage()));
             wanted.values()
                     .forEach(one ->
                             statuses.put(PREFIX + one.getId(), failure.of(one).build()));
         }
-        declaredPaths.keySet().retainAll(statuses.keySet());
-        statuses.replaceAll((key, status) -> status.toBuilder()
-                .addAllDeclaredPaths(declaredPaths.getOrDefault(key, List.of()).stream()
-                        .limit(MAX_DECLARED_PATHS)
-                        .toList())
-                .build());
+        statuses.replaceAll((key, status) -> imageVolumes.complete(key.substring(PREFIX.length()), status));
         report.items(source, statuses);
         return lifecycles.values().stream().anyMatch(InstanceLifecycle::isBusy) ? BUSY_POLL_INTERVAL : POLL_INTERVAL;
     }
@@ -200,6 +198,11 @@ public final class InstanceReconciler implements StepLoop.Step {
             List<InstanceItem> neighbours,
             Optional<String> block,
             long now) {
+        if (trashed.isBusy(one.getId())) {
+            return new LifecycleStatus.Outcome(ItemStatus.State.PREPARING, "Shutting down first.")
+                    .of(one)
+                    .build();
+        }
         InstanceLifecycle lifecycle = lifecycles.computeIfAbsent(
                 one.getId(), _ -> new InstanceLifecycle(dependencies, starts, report::isMachineStopping));
         if (block.isEmpty()) {
@@ -244,7 +247,7 @@ public final class InstanceReconciler implements StepLoop.Step {
 
     private static Stream<InstanceItem> instances(DesiredState.Section section, String prefix) {
         return section.items().values().stream()
-                .filter(item -> item.getKey().startsWith(prefix))
+                .filter(item -> item.hasInstance() && item.getKey().startsWith(prefix))
                 .map(Item::getInstance);
     }
 
@@ -297,7 +300,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         report.disks(source, disks);
     }
 
-    private void remember(Set<String> assigned, Map<String, InstanceItem> owned, long incarnation)
+    private void remember(Set<String> assigned, Map<String, InstanceItem> owned, Set<String> deleted, long incarnation)
             throws InstanceException {
         // The end of an assignment stops a singleton, which is no exit if a restored cluster assigns it again.
         history.known().stream()
@@ -309,16 +312,25 @@ public final class InstanceReconciler implements StepLoop.Step {
                     .map(InstanceItem::getId)
                     .collect(Collectors.toSet()));
             history.recordAssigned(toRecord(assigned, owned.keySet()), incarnation);
+            history.recordAssigned(deleted, incarnation);
         } catch (IOException e) {
             throw new InstanceException("Disk error on this worker: " + e.getMessage(), e);
         }
     }
 
     /** A failed cleanup is only a warning, because it affects no instance. */
-    private void clean(Map<String, InstanceItem> assigned, Set<String> there, long incarnation, long now) {
+    private void clean(
+            Map<String, InstanceItem> assigned,
+            Set<String> deleted,
+            Map<String, InstanceEngine.Container> containers,
+            long incarnation,
+            long now) {
+        Set<String> there = containers.keySet();
         report.warnings(source + "/engine", there.isEmpty() ? List.of() : engine.warnings());
         try {
+            report.items(source + "/trash", trashed.step(deleted, containers));
             Set<String> present = withLeftovers(there, assigned.keySet(), incarnation);
+            present.removeAll(deleted);
             reportDisks(assigned, present, incarnation);
             remove(assigned.keySet(), present, incarnation, now);
             boolean settled = assigned.keySet().containsAll(present)
@@ -332,9 +344,13 @@ public final class InstanceReconciler implements StepLoop.Step {
             if (settled || engine.workload() == InstanceEngine.Workload.CONTAINERS) {
                 pruneImages(assigned, now);
             }
+            if (engine.trash().isPresent() && dependencies.inTouch().getAsBoolean()) {
+                engine.trash().get().eraseOthers(assigned.values());
+            }
             // Until a master has answered, it is unknown which instances were deleted.
             if (settled && incarnation > 0) {
-                forgetOthers(assigned.keySet());
+                forgetOthers(Stream.concat(assigned.keySet().stream(), deleted.stream())
+                        .collect(Collectors.toSet()));
             }
         } catch (InstanceException | IOException e) {
             report.warnings(source, List.of(String.valueOf(e.getMessage())));

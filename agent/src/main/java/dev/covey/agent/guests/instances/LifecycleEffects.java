@@ -6,12 +6,14 @@ import dev.covey.agent.guests.instances.LifecycleStatus.Outcome;
 import dev.covey.agent.guests.instances.RunState.Event;
 import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceExit.ExitReason;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.ItemStatus.State;
 import dev.covey.wire.v1.MigrationItem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Performs the actions of one step of an {@link InstanceLifecycle}. Blocks; not thread-safe. */
 final class LifecycleEffects {
@@ -230,7 +232,10 @@ final class LifecycleEffects {
         InstanceEngine.Details details = engine.update(one);
         memory.status.setDetails(details);
         if (details.afterRestart().contains(InstanceEngine.Details.VERSION)) {
-            return replace();
+            return replace("Switching to its next version.");
+        }
+        if (one.getProtect() && unmovedPaths().anyMatch(this::hasVolumeAt)) {
+            return replace("Moving its data into a volume.");
         }
         if (details.restart()) {
             dependencies.boot().forget(one.getId());
@@ -267,8 +272,11 @@ final class LifecycleEffects {
         }
     }
 
-    /** Gives a running container its next version. The present one serves until the image and the volumes are ready. */
-    private Optional<Outcome> replace() throws InstanceException {
+    /**
+     * Gives a running container its next version, or its volumes. The present one serves until the image and the
+     * volumes are ready.
+     */
+    private Optional<Outcome> replace(String why) throws InstanceException {
         memory.on(Event.STOP_ORDERED); // an end of the present version is no failure of the next
         memory.status.setVersion(0); // a restored cluster may give the next version the number of this one
         Optional<String> unready = whyNotReady("Downloading the image of its next version.");
@@ -276,7 +284,7 @@ final class LifecycleEffects {
             return outcome(State.ACTIVE, unready.get());
         }
         dependencies.boot().forget(one.getId());
-        return inBackground(State.PREPARING, "Switching to its next version.", () -> {
+        return inBackground(State.PREPARING, why, () -> {
             stop();
             engine.rebuild(one);
         });
@@ -326,15 +334,9 @@ final class LifecycleEffects {
     }
 
     private Outcome start() throws InstanceException {
-        if (one.getProtect()) {
-            refresh();
-            List<String> exposed =
-                    container.map(InstanceEngine.Container::declaredPaths).orElse(List.of());
-            if (!exposed.isEmpty()) {
-                return new Outcome(
-                        State.PREPARING,
-                        "Waiting for a volume for %s, because it is protected.".formatted(exposed.getFirst()));
-            }
+        Optional<String> uncovered = awaitedVolume();
+        if (uncovered.isPresent()) {
+            return new Outcome(State.PREPARING, "Waiting for a volume for %s.".formatted(uncovered.get()));
         }
         if (!mayRun()) {
             return AWAITS_LEASE;
@@ -363,6 +365,33 @@ final class LifecycleEffects {
             marks.clear(one.getId());
         }
         return new Outcome(State.ACTIVE, "");
+    }
+
+    /**
+     * Returns a {@code VOLUME} that a new container waits for. One that has data starts, because the masters may be
+     * down.
+     */
+    private Optional<String> awaitedVolume() throws InstanceException {
+        if (!one.getProtect()) {
+            return Optional.empty();
+        }
+        refresh();
+        Optional<String> path = unmovedPaths()
+                .filter(each -> VolumeMount.isInContainer(each) && !hasVolumeAt(each))
+                .findFirst();
+        return path.isPresent()
+                        && container.orElseThrow().volumes().fresh()
+                        && engine.movableBytes(one.getId()).isPresent()
+                ? path
+                : Optional.empty();
+    }
+
+    private Stream<String> unmovedPaths() {
+        return container.stream().flatMap(found -> found.volumes().unmoved().stream());
+    }
+
+    private boolean hasVolumeAt(String path) {
+        return one.getVolumesList().stream().anyMatch(volume -> volume.getPath().equals(path));
     }
 
     /** It is marked first, so that neither a crash of the agent nor a power cut makes it run again. */

@@ -159,6 +159,13 @@ public final class VolumeMounts implements VolumeUser {
 
     /** Gives a volume that {@link #isNew} a file system with the content of a tar file. */
     public void fill(VolumeItem volume, Path archive) throws IOException {
+        fill(volume, out -> Files.copy(archive, out));
+    }
+
+    /**
+     * The same for a tar archive that is written on demand. The volume stays new unless that ends without an exception.
+     */
+    public void fill(VolumeItem volume, TarPipes.ArchiveWriter archive) throws IOException {
         try (VolumeStore.Locks _ = store.lock(List.of(volume))) {
             if (!isNew(volume)) {
                 return;
@@ -167,7 +174,7 @@ public final class VolumeMounts implements VolumeUser {
             format(volume, UNFINISHED);
             mount(volume);
             try {
-                programs.output(onHost("tar", "--numeric-owner", "-C", directory, "-xpf", archive.toString()));
+                tar().extract(directory, archive);
                 programs.output(onHost("xfs_io", "-c", "syncfs", "-c", "label -c", directory));
             } finally {
                 programs.output(onHost("umount", directory));
@@ -176,6 +183,11 @@ public final class VolumeMounts implements VolumeUser {
                 throw new IOException("Cannot mark volume '%s' as filled.".formatted(volume.getName()));
             }
         }
+    }
+
+    /** Returns the means to copy files in the host's mount namespace, where volumes are mounted. */
+    public TarPipes tar() {
+        return new TarPipes(programs, store.mountPoints(), VolumeMounts::onHost);
     }
 
     /** The root directory is open to all, because many images do not run as root. */

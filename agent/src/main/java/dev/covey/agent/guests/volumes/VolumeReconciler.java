@@ -133,7 +133,7 @@ public final class VolumeReconciler implements StepLoop.Step {
         }
         for (VolumeItem volume : wanted.values()) {
             Path files = store.records(volume.getCopy()).containerFiles();
-            if (Files.exists(files)) {
+            if (Files.exists(files) && !volume.getTrashed()) {
                 warnings.add("The files of a container that failed over are in %s, until volume '%s' is deleted."
                         .formatted(files, volume.getName()));
             }

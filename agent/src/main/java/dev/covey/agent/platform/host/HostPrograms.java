@@ -2,6 +2,7 @@ package dev.covey.agent.platform.host;
 
 import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.process.ProgramResult;
+import dev.covey.runtime.process.RunningProgram;
 import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -101,5 +102,14 @@ public record HostPrograms(String path, TimeLimit limit) {
         return ExternalProgram.of(all)
                 .input(input.getBytes(StandardCharsets.UTF_8))
                 .run(limit);
+    }
+
+    /** Starts a program whose input and output are streams of data. It writes its errors to a file. */
+    public RunningProgram start(Path errors, String... command) throws IOException {
+        List<String> all = new ArrayList<>(List.of(command));
+        find(command[0]).ifPresent(program -> all.set(0, program.toString()));
+        return ExternalProgram.of(all)
+                .errorsTo(ProcessBuilder.Redirect.to(errors.toFile()))
+                .start(limit);
     }
 }
