@@ -59,7 +59,6 @@ final class DataJobs implements AutoCloseable {
                 new ImagePullJob(new ImageReceiver(broker, steps, blobs), seals::open, clock),
                 new RolloutJob(broker, clock, host.time(), thread::pause),
                 steps,
-                blobs,
                 seals);
         var dependencies = new JobDependencies(
                 steps,
@@ -75,7 +74,7 @@ final class DataJobs implements AutoCloseable {
                 tasks);
         List<OperationJob> all = new ArrayList<>(List.of(
                 deploys,
-                new ProjectDeleteJob(steps, thread::pause, seals),
+                new ProjectDeleteJob(steps, thread::pause),
                 new ProjectBackupJob(dependencies),
                 new ProjectRestoreJob(dependencies, deploys)));
         Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, broker, steps)));

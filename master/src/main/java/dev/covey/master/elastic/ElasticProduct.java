@@ -27,10 +27,12 @@ import dev.covey.master.elastic.clusters.ElasticMetricsEndpoint;
 import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.clusters.SecretRollouts;
 import dev.covey.master.elastic.clusters.StatefulClusters;
+import dev.covey.master.elastic.clusters.TrashedServices;
 import dev.covey.master.elastic.control.ElasticController;
 import dev.covey.master.elastic.control.ElasticMetrics;
 import dev.covey.master.elastic.control.ImagePruner;
 import dev.covey.master.elastic.control.MeasuredLoads;
+import dev.covey.master.elastic.control.ProjectVersion;
 import dev.covey.master.elastic.domains.DomainCertificateOrders;
 import dev.covey.master.elastic.domains.DomainEndpoints;
 import dev.covey.master.elastic.domains.DomainOrderTarget;
@@ -47,6 +49,7 @@ import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.elastic.projects.ProjectEndpoints;
 import dev.covey.master.elastic.projects.ProjectRestoreJob;
+import dev.covey.master.elastic.projects.TrashedProjects;
 import dev.covey.master.elastic.settings.ApplicationKind;
 import dev.covey.master.elastic.upgrade.FirstReleaseMigration;
 import dev.covey.master.elastic.workers.ElasticWorkerController;
@@ -95,6 +98,7 @@ public record ElasticProduct() implements Product {
         new ProjectEndpoints(
                         executor, api.broker(), api.dependencies().machine().images(), seals, api.ids())
                 .addTo(api);
+        api.trash().add(new TrashedServices(), new TrashedProjects());
         api.add(LoadBalancerKind.declare());
         api.add(new AccessLogEndpoint(api.reader(), api.broker()).endpoint());
     }
@@ -137,10 +141,10 @@ public record ElasticProduct() implements Product {
         var rollout = new RolloutJob(jobs.broker(), jobs.clock(), jobs.time(), TaskRunner::pause);
         var pull = new ImagePullJob(
                 new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images()), jobs.seals()::open, jobs.clock());
-        var projects = new ProjectDeployJob(pull, rollout, jobs.steps(), jobs.images(), jobs.seals());
+        var projects = new ProjectDeployJob(pull, rollout, jobs.steps(), jobs.seals());
         return List.of(
                 projects,
-                new ProjectDeleteJob(jobs.steps(), TaskRunner::pause, jobs.seals()),
+                new ProjectDeleteJob(jobs.steps(), TaskRunner::pause),
                 new ProjectBackupJob(jobs),
                 new ProjectRestoreJob(jobs, projects),
                 rollout,
@@ -155,6 +159,11 @@ public record ElasticProduct() implements Product {
     @Override
     public Optional<ProductWorkloads> workloads(ClusterMetrics metrics) {
         return Optional.of(new ElasticWorkloads());
+    }
+
+    @Override
+    public List<String> rowsLeftInTrash() {
+        return List.of(ProjectVersion.PREFIX);
     }
 
     @Override

@@ -20,7 +20,9 @@ import dev.covey.model.json.EnumNames;
 record GuestCollector(MetricsPage page, ViewContext views) {
     void collect() {
         views.resources().list(GuestKinds.INSTANCE).forEach(this::instance);
-        views.resources().list(GuestKinds.VOLUME).forEach(this::volume);
+        views.resources().list(GuestKinds.VOLUME).stream()
+                .filter(volume -> !volume.spec().inTrash())
+                .forEach(this::volume);
         for (var repository : views.resources().list(GuestKinds.REPOSITORY)) {
             RepositoryView view = RepositoryView.of(repository, repository.spec(), views);
             repository(repository.name(), "backup", view.error());

@@ -21,6 +21,7 @@ import dev.covey.master.guests.images.ImageDownloadJob;
 import dev.covey.master.guests.images.ImageEndpoints;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.instances.AutomaticVolumeController;
 import dev.covey.master.guests.instances.FailureHistoryController;
 import dev.covey.master.guests.instances.FlavorKind;
 import dev.covey.master.guests.instances.InstanceAssignments;
@@ -47,8 +48,15 @@ import dev.covey.master.guests.networks.SegmentView;
 import dev.covey.master.guests.placement.VolumeContactController;
 import dev.covey.master.guests.secrets.SecretConsumer;
 import dev.covey.master.guests.secrets.SecretKind;
+import dev.covey.master.guests.trash.InstanceRestorer;
+import dev.covey.master.guests.trash.RootRestorer;
+import dev.covey.master.guests.trash.TrashAssignments;
+import dev.covey.master.guests.trash.TrashSpaceController;
+import dev.covey.master.guests.trash.TrashedGuestData;
+import dev.covey.master.guests.trash.VolumeRestorer;
 import dev.covey.master.guests.volumes.PoolEndpoints;
 import dev.covey.master.guests.volumes.PoolJob;
+import dev.covey.master.guests.volumes.RollbackTrash;
 import dev.covey.master.guests.volumes.VolumeAction;
 import dev.covey.master.guests.volumes.VolumeAssignments;
 import dev.covey.master.guests.volumes.VolumeCopyReports;
@@ -107,6 +115,8 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
         api.add(new ArchiveEndpoints(executor, broker, seals, ids).endpoints());
         api.add(new RepositoryEndpoints(executor, kinds, broker, seals, ids).endpoints());
         api.add(new InstanceBackupEndpoints(executor, broker, seals, ids).endpoints());
+        api.trash().add(new InstanceRestorer(), new RootRestorer(), new VolumeRestorer(), new RollbackTrash());
+        api.trash().describeWith(TrashedGuestData::describe);
     }
 
     @Override
@@ -115,7 +125,10 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
                 new InstancesController(term.liveness(), new MigrationArbiter()),
                 new VolumeContactController(term.liveness()),
                 new DrainMigrationController(),
+                new AutomaticVolumeController(),
                 new ProtectionController(),
+                new TrashSpaceController(term.context().products().rowsLeftInTrash()),
+                new OperationScheduler(new RollbackTrash()),
                 new FailureHistoryController(),
                 new NetworkController(),
                 new OperationScheduler(new ScheduledRepositoryJobs()));
@@ -132,6 +145,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
                     new GuestEgressAssigner(context, addresses::current),
                     new SegmentAssignments(),
                     new VolumeAssignments(dispatch.unsealer()),
+                    new TrashAssignments(),
                     new VolumeCopyReports(context),
                     new OwnDiskReports(context),
                     new MigrationWatcher(context),
@@ -161,7 +175,11 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
 
     @Override
     public List<DataLossRule> dataLossRules() {
-        return Stream.of(InstanceDataLoss.RULES, VolumeDataLoss.RULES, RepositoryDataLoss.RULES)
+        return Stream.of(
+                        InstanceDataLoss.RULES,
+                        VolumeDataLoss.RULES,
+                        RepositoryDataLoss.RULES,
+                        List.of(TrashedGuestData.LOST_ROOTS))
                 .flatMap(List::stream)
                 .toList();
     }

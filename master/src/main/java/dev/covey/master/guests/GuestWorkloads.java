@@ -78,7 +78,9 @@ record GuestWorkloads() implements ProductWorkloads {
     private static void checkNoVolumes(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         List<String> names = resources.list(GuestKinds.VOLUME).stream()
                 .map(volume -> PlacedVolume.of(resources, volume))
-                .filter(volume -> volume.location().node().equals(node.id()) && !volume.isShared())
+                .filter(volume -> volume.location().node().equals(node.id())
+                        && !volume.isShared()
+                        && !volume.spec().inTrash())
                 .map(PlacedVolume::name)
                 .sorted()
                 .toList();
@@ -129,6 +131,7 @@ record GuestWorkloads() implements ProductWorkloads {
                         .isEmpty())
                 .map(instance -> "instance '%s'".formatted(instance.name()));
         Stream<String> volumes = resources.stream(GuestKinds.VOLUME)
+                .filter(volume -> !volume.spec().inTrash())
                 .filter(volume -> volume.status()
                         .filter(status -> status.state() == VolumeStatus.State.READY
                                 && status.replica()
@@ -176,6 +179,7 @@ record GuestWorkloads() implements ProductWorkloads {
     /** Names a volume in a state that needs an administrator. */
     private static Optional<String> volumesIn(VolumeStatus.State state, Resources resources) {
         List<Resource<VolumeSpec, VolumeStatus>> degraded = resources.list(GuestKinds.VOLUME).stream()
+                .filter(volume -> !volume.spec().inTrash())
                 .filter(volume -> volume.status()
                         .filter(status -> status.state() == state)
                         .isPresent())

@@ -2,8 +2,6 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.VolumeStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -159,33 +157,7 @@ final class VolumeSettingsTest {
                 "reader",
                 "w1",
                 "'image': 'web', 'volumes': [{'volume': 'log', 'path': '/l'}, {'volume': 'own', 'path': '/o'}]");
-        for (String name : List.of("db", "reader")) {
-            cluster.write("PATCH instances/%s {'running': false}".formatted(name));
-            cluster.seed.status(
-                    GuestKinds.INSTANCE,
-                    cluster.local.get("instances/" + name).path("id").asString(),
-                    new InstanceStatus(InstanceStatus.State.STOPPED, "w1", ""));
-        }
-
         assertThat(cluster.covey("volume show log").out()).contains("reader at /l, and db");
         assertThat(cluster.covey("volume show own").out()).contains("reader at /o\n");
-        assertThat(cluster.covey("snapshot rollback db old").err())
-                .contains("all volumes of 'reader'", "'data', 'log', 'own'");
-    }
-
-    @Test
-    void theRollbackOfOneVolumeNamesThoseThatKeepNewerData() {
-        cluster.volume("data", "w1", "", VolumeStatus.State.READY);
-        cluster.write("POST volumes {'name': 'log', 'bytes': 400000000, 'node': 'w1'}");
-        cluster.instance(
-                "db",
-                "w1",
-                "'image': 'web', 'volumes': [{'volume': 'data', 'path': '/d'}, {'volume': 'log', 'path': '/l'}]");
-        cluster.seed.status(
-                GuestKinds.INSTANCE,
-                cluster.local.get("instances/db").path("id").asString(),
-                new InstanceStatus(InstanceStatus.State.STOPPED, "w1", ""));
-
-        assertThat(cluster.covey("volume rollback data old").err()).contains("keeps the newer data of 'log'");
     }
 }

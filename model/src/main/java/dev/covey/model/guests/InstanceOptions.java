@@ -3,6 +3,7 @@ package dev.covey.model.guests;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.FileMount;
 import dev.covey.model.guests.storage.VolumeMount;
@@ -22,8 +23,9 @@ import java.util.Set;
  * @param machine present for a virtual machine
  * @param hostPorts the ports that the member of a stateful cluster publishes for clients, without a load balancer
  * @param disposableDisk whether a failover may discard what it has written outside its volumes
- * @param protect whether Covey gives its image's {@code VOLUME}s volumes, and keeps all of its volumes replicated
+ * @param protect whether Covey keeps all of its volumes replicated
  * @param files what the container of a service or a job gets from archives
+ * @param root id of a single container's own files, which a new image replaces; empty for its first ones
  */
 @Copyable
 public record InstanceOptions(
@@ -38,7 +40,8 @@ public record InstanceOptions(
         @Setting(byDefault = "[]") List<PublishedPort> hostPorts,
         @Setting(byDefault = "false") boolean disposableDisk,
         @Setting(byDefault = "false") boolean protect,
-        @Setting(byDefault = "[]") List<FileMount> files)
+        @Setting(byDefault = "[]") List<FileMount> files,
+        @SinceLevel(3) @Setting(byDefault = "\"\"") String root)
         implements InstanceOptionsBuilder.With {
 
     /** The options of an instance that sets none. */
@@ -54,7 +57,8 @@ public record InstanceOptions(
             List.of(),
             false,
             false,
-            List.of());
+            List.of(),
+            "");
 
     /** The upper bound of the shutdown timeout and the boot delay. */
     public static final int MAX_SECONDS = 3600;
@@ -132,5 +136,15 @@ public record InstanceOptions(
                 .filter(VolumeMount::isRoot)
                 .map(VolumeMount::volume)
                 .findFirst();
+    }
+
+    /** Returns the id of the own files of the container with this id. */
+    public String rootOf(String instance) {
+        return root.isEmpty() ? instance : root;
+    }
+
+    /** Returns the mount at a path, if there is one. */
+    public Optional<VolumeMount> mountAt(String path) {
+        return volumes.stream().filter(mount -> mount.path().equals(path)).findFirst();
     }
 }

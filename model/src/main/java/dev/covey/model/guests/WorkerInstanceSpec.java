@@ -12,6 +12,7 @@ import dev.covey.model.claims.Claimant;
 import dev.covey.model.claims.ClaimedItem;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.storage.FileMount;
+import dev.covey.model.guests.storage.VolumeMount;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -243,5 +244,15 @@ public record WorkerInstanceSpec(
         return owner.map(each -> new Key(CoreKinds.CLUSTER, each.cluster()))
                 .orElse(own)
                 .specRow();
+    }
+
+    /** Returns a copy with other volumes. */
+    public WorkerInstanceSpec mounting(List<VolumeMount> mounts) {
+        return with(options.withVolumes(mounts));
+    }
+
+    /** Returns whether each {@code VOLUME} of its image gets a volume, because its data matters to a user. */
+    public boolean getsAutomaticVolumes() {
+        return keepsData() && canShareVolumes() && !options.disposableDisk();
     }
 }

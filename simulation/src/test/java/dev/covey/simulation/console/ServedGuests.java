@@ -104,8 +104,8 @@ final class ServedGuests implements AutoCloseable {
                 new MigrationJob(broker, commands, clock, pause),
                 rollout,
                 new DeployJob(pull, rollout, commands, ScriptCommandParser.SEALS),
-                new ProjectDeployJob(pull, rollout, commands, images.images(), ScriptCommandParser.SEALS),
-                new ProjectDeleteJob(commands, pause, ScriptCommandParser.SEALS),
+                new ProjectDeployJob(pull, rollout, commands, ScriptCommandParser.SEALS),
+                new ProjectDeleteJob(commands, pause),
                 new FailingOrder()));
         Stream.of(VolumeAction.values()).forEach(action -> jobs.add(new VolumeJob(action, broker, commands)));
         jobs.addAll(InstanceCopyJob.all(images, ScriptCommandParser.SEALS, tasks));

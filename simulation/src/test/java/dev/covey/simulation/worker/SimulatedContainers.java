@@ -218,7 +218,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         containers.forEach((id, runs) -> all.put(
                 id,
                 new Container("of-" + id, runs, crashed.contains(id) ? 1 : 0)
-                        .declaring(volumes.declaredPaths(created(id)))));
+                        .declaring(new ImageVolumes(List.of(), volumes.declaredPaths(created(id)), false))));
         return all;
     }
 

@@ -34,6 +34,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -78,11 +79,13 @@ public record ChangeElasticCluster(
         ElasticSpec was = ElasticSpec.of(old.spec()).orElseThrow();
         // Also a new value of one of its secrets comes through here.
         was.vpn().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
+        var volumes = new ServiceVolumes(context, cluster, was.member().onWorker());
         ElasticSpec asked = ElasticSettings.of(was)
                 .patched(fields, context.resources())
                 .spec(
                         Optional.of(was),
                         Optional.of(template(context, was)),
+                        volumes::complete,
                         context.resources(),
                         old.key().specRow(),
                         seals);
@@ -124,6 +127,7 @@ public record ChangeElasticCluster(
         ElasticSpec effective = unfinished ? was : was.overridingRollout(Optional.empty());
         if (!spec.equals(effective) || !next.equals(old.meta())) {
             StatefulClusters.check(context.resources(), cluster, spec, builder);
+            volumes.addTo(builder);
             builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
                     .update(old, next.next(), new ElasticClusterSpec(spec));
         }
@@ -184,7 +188,8 @@ public record ChangeElasticCluster(
 
     /** A roll-out that is asked for also tries again the values of secrets that were rolled back. */
     private InstanceSpec template(CommandContext context, ElasticSpec was) {
-        boolean rolls = fields.findPath("mode").asString("").equals("rolling");
+        boolean rolls = Stream.of("rollout", RolloutOverride.FIELD)
+                .anyMatch(pace -> fields.path(pace).path("mode").asString("").equals("rolling"));
         return rolls ? SecretBindings.current(context.resources(), was.member()) : was.member();
     }
 

@@ -69,13 +69,15 @@ public record CreateElasticCluster(
     @Override
     public CommandPlan plan(CommandContext context) {
         String row = new Key(CoreKinds.CLUSTER, cluster).specRow();
+        var volumes = new ServiceVolumes(context, cluster, Optional.empty());
         ElasticSpec spec = ElasticSettings.created(fields, context.resources())
-                .spec(Optional.empty(), Optional.empty(), context.resources(), row, seals);
+                .spec(Optional.empty(), Optional.empty(), volumes::complete, context.resources(), row, seals);
         new SiteRules(context.resources()).check(cluster, spec, false);
         new FloatingAddresses(context.resources())
                 .requireOwnRouterId(cluster, spec.listener().floatingAddress());
         TransactionBuilder builder = track(operation, name, new Parameters(cluster, spec.version(), true), context);
         StatefulClusters.check(context.resources(), cluster, spec, builder);
+        volumes.addTo(builder);
         builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
                 .create(labels.of(ResourceMeta.first(cluster, name, context.now())), new ElasticClusterSpec(spec));
         return CommandPlan.of(builder, new Key(CoreKinds.OPERATION, operation), "name " + name);

@@ -5,16 +5,22 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.trash.TrashBin;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.TrashSpec;
+import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.WorkloadShape;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 
 /**
- * Deletes an elastic cluster. Its instances and load balancers follow once the requests in flight have finished.
+ * Deletes an elastic cluster, or moves a service or a job to the trash. Its instances and load balancers follow once
+ * the requests in flight have finished.
  *
  * @param cluster id
  * @param revision the expected revision, if any
@@ -35,11 +41,21 @@ public record DeleteElasticCluster(String cluster, OptionalLong revision) implem
     public CommandPlan plan(CommandContext context) {
         Resource<ClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
-        TransactionBuilder builder = context.newTransaction().delete(old);
-        StatefulClusters.requireNoMigration(context.resources(), cluster, builder);
-        SiteDirectory sites = new SiteDirectory(context.resources());
+        TransactionBuilder builder = context.newTransaction();
+        Resources resources = context.resources();
+        SiteDirectory sites = new SiteDirectory(resources);
         sites.checkRemoval(sites.domainsOf(cluster));
-        sites.domainsOf(cluster).forEach(builder::delete);
+        var service = resources
+                .get(ElasticKinds.ELASTIC_CLUSTER, cluster)
+                .filter(found -> found.spec().definition().shape() instanceof WorkloadShape.Application);
+        if (service.isPresent()) {
+            TrashBin bin = TrashBin.of(context, builder, old, TrashSpec.TrashCause.DELETED);
+            TrashedServices.moveAlone(bin, resources, service.get());
+            bin.close();
+        } else {
+            builder.delete(old);
+            sites.domainsOf(cluster).forEach(builder::delete);
+        }
         return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 }

@@ -245,7 +245,7 @@ public final class ElasticClusterHandler {
                 application.hasWorkerBalancers()
                         ? "Port %d and its domains no longer lead to it on the workers that load-balance it."
                                 .formatted(elastic.listener().port())
-                        : "Its volumes are kept.";
+                        : "It can be restored from the trash for seven days.";
             case WorkloadShape.VpnWorkers workers
             when !workers.inCloud() -> "Users are served by the other workers of its route.";
             case WorkloadShape.CloudServers _, WorkloadShape.VpnWorkers _ ->

@@ -1,5 +1,6 @@
 package dev.covey.master.elastic.clusters;
 
+import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.instances.VolumeAttachments;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
@@ -21,7 +22,10 @@ import java.util.stream.Stream;
 
 /** The checks that keep a change of an elastic cluster from separating its instance and that instance's data. */
 public final class StatefulClusters {
-    /** A cluster that is deleted, or is no longer stateful, deletes its instance. */
+    /**
+     * A cluster that is deleted, or is no longer stateful, deletes its instance. Only data outside volumes is lost with
+     * that.
+     */
     public static final DataLossRule DATA_LOSS = new DataLossRule(CoreKinds.CLUSTER, StatefulClusters::losses);
 
     /** A service needs the same confirmation for the volume of a virtual machine as a single container. */
@@ -42,9 +46,7 @@ public final class StatefulClusters {
     private static Stream<String> losses(String cluster, Resources before, Resources after) {
         return members(before, cluster)
                 .filter(_ -> isStateful(before, cluster) && !isStateful(after, cluster))
-                .map(member ->
-                        "The own disk of instance '%s' is deleted, with any VOLUME of its image. Covey's volumes are kept."
-                                .formatted(member.name()));
+                .flatMap(member -> AutomaticMounts.lossOfUnmovedData(before, member).stream());
     }
 
     private static boolean isStateful(Resources resources, String cluster) {
@@ -61,7 +63,7 @@ public final class StatefulClusters {
      */
     static void check(Resources resources, String cluster, ElasticSpec spec, TransactionBuilder builder) {
         if (!spec.shape().keepsData()) {
-            requireNoMigration(resources, cluster, builder);
+            requireDeletable(resources, cluster, builder);
             return;
         }
         builder.expectUnchanged(Key.specPrefix(GuestKinds.VOLUME));
@@ -102,9 +104,14 @@ public final class StatefulClusters {
                 });
     }
 
-    /** Refuses a change that deletes the cluster's instance while that migrates. */
-    static void requireNoMigration(Resources resources, String cluster, TransactionBuilder builder) {
-        members(resources, cluster).forEach(member -> InstanceMigration.requireNone(resources, member, builder));
+    /**
+     * Refuses a change that deletes the cluster's instance while that migrates, or while its data moves into volumes.
+     */
+    static void requireDeletable(Resources resources, String cluster, TransactionBuilder builder) {
+        members(resources, cluster).forEach(member -> {
+            InstanceMigration.requireNone(resources, member, builder);
+            AutomaticMounts.requireMoved(resources, member);
+        });
     }
 
     /** Returns the instance of a stateful cluster, if it has one. */

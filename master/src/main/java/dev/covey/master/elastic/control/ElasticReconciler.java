@@ -14,6 +14,7 @@ import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.groups.HealthCheckState;
 import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.SpreadState;
+import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.networks.IpAddressAllocator;
 import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.model.DisplayNames;
@@ -315,11 +316,19 @@ final class ElasticReconciler {
     /** Makes the last proven version the wanted one. The next pass replaces the failed instances. */
     private ElasticState rollBack(String message) {
         Version proven = before.proven().orElseThrow();
-        ElasticSpec restored = spec.rolledBack(proven.number(), proven.member())
+        ElasticSpec restored = spec.rolledBack(proven.number(), withPresentData(proven.member()))
                 .withListener(versions.withCheckOf(proven.number(), listenerOf(proven)));
         builder.update(cluster, new ElasticClusterSpec(restored));
         event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
         return before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message));
+    }
+
+    /** An earlier version runs on the data of today. */
+    private InstanceSpec withPresentData(InstanceSpec earlier) {
+        return earlier.onWorker()
+                .<InstanceSpec>map(template -> AutomaticMounts.carry(
+                        resources, cluster.id(), spec.member().onWorker().orElseThrow(), template))
+                .orElse(earlier);
     }
 
     /** A version without a port has no load balancer. Any other gets back the port that the failed one has changed. */

@@ -122,7 +122,8 @@ public record ImagePruner() implements Controller {
         return instance.onWorker().map(WorkerInstanceSpec::images).orElseGet(Stream::empty);
     }
 
-    private static Stream<String> imagesOf(Resource<ProjectSpec, NoStatus> project, Resources resources) {
+    /** Returns the ids of the images that the kept versions of a project need. */
+    public static Stream<String> imagesOf(Resource<ProjectSpec, NoStatus> project, Resources resources) {
         return Stream.concat(
                 project.spec().volumes().values().stream().map(ProjectSpec.OwnedVolume::seed),
                 ProjectVersion.list(resources.view(), project.id()).stream()

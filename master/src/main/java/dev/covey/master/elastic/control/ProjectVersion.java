@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param changes the names of the services that it adds, changes or removes
  * @param rollbackTo the version that it repeats, if a user has rolled back
  * @param why why it has failed; empty unless it has
+ * @param volumes the id of each of its volumes, by the key and the name that its file gives
  */
 @Copyable
 @StoredAt(ProjectVersion.PREFIX)
@@ -43,7 +44,8 @@ public record ProjectVersion(
         Map<String, Integer> rollouts,
         List<String> changes,
         Optional<Integer> rollbackTo,
-        String why)
+        String why,
+        Map<String, String> volumes)
         implements ProjectVersionBuilder.With {
 
     /** The prefix of all these rows. */

@@ -166,7 +166,8 @@ public record ComposeApplication(String name, ProjectSpec parts) {
                 Map.of(),
                 List.of(),
                 Optional.empty(),
-                "");
+                "",
+                Map.of());
         return new TransactionBuilder(resources.view())
                 .expectUnchanged(Key.specPrefix(ElasticKinds.PROJECT))
                 .expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))

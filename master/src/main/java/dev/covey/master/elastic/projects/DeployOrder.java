@@ -15,14 +15,13 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
 import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
-import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -52,8 +51,7 @@ record DeployOrder(
      * @param attempt identifies the operation's attempt
      * @param pulled the id of each service's image
      */
-    ProjectTarget begin(
-            ChangeSequence changes, String attempt, Map<String, String> pulled, BlobStore blobs, StoreSealer seals) {
+    ProjectTarget begin(ChangeSequence changes, String attempt, Map<String, String> pulled, StoreSealer seals) {
         Resources resources = changes.resources();
         if (!resources.exists(ElasticKinds.PROJECT, id)) {
             create(changes);
@@ -66,7 +64,7 @@ record DeployOrder(
         var target = new ProjectTarget(
                 id,
                 name,
-                new ProjectImages(resources, blobs).complete(definition, pulled, previous),
+                ProjectDefinitions.complete(definition, previous),
                 pulled,
                 previous,
                 versions.stream()
@@ -85,9 +83,12 @@ record DeployOrder(
                 context -> CommandPlan.of(
                         context.newTransaction()
                                 .expectUnchanged(Key.specPrefix(ElasticKinds.PROJECT))
-                                .create(ResourceMeta.first(id, name, context.now()), ProjectSpec.EMPTY),
+                                .create(
+                                        ResourceMeta.first(id, name, context.now()),
+                                        TrashedProjects.inheritance(context.resources(), name)),
                         new Key(ElasticKinds.PROJECT, id),
                         "")));
+        TrashedProjects.succeed(changes, id, name);
     }
 
     private ProjectVersion version(ChangeSequence changes, ProjectTarget target, StoreSealer seals) {
@@ -117,7 +118,10 @@ record DeployOrder(
                 Map.of(),
                 changedServices(resources, target),
                 Optional.empty(),
-                "");
+                "",
+                kept.volumes().stream()
+                        .collect(Collectors.toMap(
+                                ProjectVolumes::identity, volume -> target.volumeId(resources, volume.key()))));
     }
 
     private List<String> changedServices(Resources resources, ProjectTarget target) {

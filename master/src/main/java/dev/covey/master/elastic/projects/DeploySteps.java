@@ -7,11 +7,14 @@ import dev.covey.master.elastic.clusters.DeleteElasticCluster;
 import dev.covey.master.elastic.domains.DomainEndpoints;
 import dev.covey.master.elastic.domains.SiteRules;
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.networks.NetworkKind;
+import dev.covey.master.guests.placement.TrashedVolumes;
 import dev.covey.master.guests.secrets.SecretBindings;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.master.platform.trash.TrashRows;
 import dev.covey.model.Key;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
@@ -93,9 +96,16 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
         String id = changes.context().ids().id();
         ObjectNode fields = request.fields(Optional.empty());
         String name = changes.freeName(CoreKinds.CLUSTER, target.name() + "-" + service.name());
+        // Its place in the project leads to the volumes that an earlier service of this name has had.
+        changes.updateProject(target.id(), project -> project.withService(service.name(), id));
         changes.add(
                 new CreateElasticCluster(id, CreateElasticCluster.BY_PROJECT, name, request.labels(), fields, seals));
-        changes.updateProject(target.id(), project -> project.withService(service.name(), id));
+        String place = AutomaticMounts.ownerIn(target.id(), service.name());
+        TrashRows.entriesWith(changes.resources(), CoreKinds.CLUSTER)
+                .filter(entry -> entry.spec().place().equals(place)
+                        && entry.spec().data().isEmpty())
+                .toList()
+                .forEach(entry -> changes.write(builder -> TrashRows.close(builder, entry)));
     }
 
     private void update(
@@ -184,14 +194,36 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
         changes.updateProject(target.id(), project -> project.withoutService(service));
     }
 
-    /** Deletes the removed services and domains, and the secrets of files that nothing has any longer. */
+    /**
+     * Moves the removed services to the trash. Deletes the removed domains, and the secrets of files that nothing has
+     * any longer.
+     */
     void cleanUp(ChangeSequence changes) {
         Set<String> named = target.definition().services().stream()
                 .flatMap(service -> service.domains().stream())
                 .map(domain -> SiteAddress.parse(domain.name()).toString())
                 .collect(Collectors.toSet());
-        deleteDomains(changes, domain -> !named.contains(domain.name()));
         removed(changes.resources()).forEach(service -> remove(changes, service));
+        deleteDomains(changes, domain -> !named.contains(domain.name()));
+        Resources resources = changes.resources();
+        deleteUnusedSecrets(changes, target.owned(resources));
+        changes.updateProject(target.id(), project -> {
+            Map<String, OwnedVolume> volumes = new TreeMap<>(project.volumes());
+            volumes.values()
+                    .removeIf(volume ->
+                            TrashedVolumes.available(resources, volume.id()).isEmpty());
+            return project.withVolumes(volumes)
+                    .withSecrets(project.secrets().stream()
+                            .filter(id -> resources.exists(GuestKinds.SECRET, id))
+                            .toList())
+                    .withDomains(project.domains().stream()
+                            .filter(id -> resources.exists(ElasticKinds.DOMAIN, id))
+                            .toList());
+        });
+    }
+
+    /** Deletes those of a project's secrets that no instance and no service has. */
+    static void deleteUnusedSecrets(ChangeSequence changes, ProjectSpec project) {
         Resources resources = changes.resources();
         Set<String> used = Stream.concat(
                         resources.list(GuestKinds.INSTANCE).stream().map(Resource::spec),
@@ -204,25 +236,12 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
                                                 .stream())))
                 .flatMap(template -> SecretBindings.ids(template).stream())
                 .collect(Collectors.toSet());
-        target.owned(resources).secrets().stream()
+        project.secrets().stream()
                 .filter(id -> !used.contains(id))
                 .flatMap(id -> resources.get(GuestKinds.SECRET, id).stream())
-                .forEach(secret -> changes.add(changes.context()
-                        .newTransaction()
-                        .expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
+                .forEach(secret -> changes.write(builder -> builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
                         .expectUnchanged(Key.specPrefix(GuestKinds.INSTANCE))
                         .delete(secret)));
-        changes.updateProject(target.id(), project -> {
-            Map<String, OwnedVolume> volumes = new TreeMap<>(project.volumes());
-            volumes.values().removeIf(volume -> !resources.exists(GuestKinds.VOLUME, volume.id()));
-            return project.withVolumes(volumes)
-                    .withSecrets(project.secrets().stream()
-                            .filter(id -> resources.exists(GuestKinds.SECRET, id))
-                            .toList())
-                    .withDomains(project.domains().stream()
-                            .filter(id -> resources.exists(ElasticKinds.DOMAIN, id))
-                            .toList());
-        });
     }
 
     /** Runs work, and begins the message of its refusal with a subject such as "Service 'db'". */

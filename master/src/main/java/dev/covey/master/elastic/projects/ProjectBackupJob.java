@@ -175,7 +175,14 @@ public record ProjectBackupJob(JobDependencies jobs) implements OperationJob {
         target.definition()
                 .volumes()
                 .forEach(volume -> keys.put(target.volumeId(resources, volume.key()), volume.key()));
-        target.owned(resources).volumes().forEach((key, volume) -> keys.putIfAbsent(volume.id(), key));
+        ProjectVolumes.all(resources, target.id(), target.owned(resources))
+                .forEach((key, volume) -> keys.putIfAbsent(volume.id(), key));
+        // A volume that stays at a VOLUME without a name in the file must return there.
+        target.owned(resources)
+                .services()
+                .keySet()
+                .forEach(name -> automaticMounts(resources, target, name)
+                        .forEach(mount -> keys.put(mount.getValue(), mount.getKey())));
         Function<PlacedVolume, SavedVolume> saved = volume -> new SavedVolume(
                 keys.getOrDefault(volume.id(), volume.name()), volume.spec().bytes());
         Set<String> done = new HashSet<>();
@@ -241,16 +248,38 @@ public record ProjectBackupJob(JobDependencies jobs) implements OperationJob {
             boolean defined = target.definition().volumes().stream()
                     .anyMatch(each -> each.key().equals(volume.key()));
             source.addVolumes(
-                            defined
-                                    ? target.volumeId(resources, volume.key())
-                                    : Objects.requireNonNull(target.owned(resources)
-                                                    .volumes()
-                                                    .get(volume.key()))
-                                            .id())
+                            defined ? target.volumeId(resources, volume.key()) : idOf(resources, target, volume.key()))
                     .addSizes(volume.bytes());
         }
         return new ArchiveTransfer.End(
                 part.node(), ArchiveRequest.newBuilder().setInstance(source).build());
+    }
+
+    private static String idOf(Resources resources, ProjectTarget target, String key) {
+        return target.owned(resources).services().keySet().stream()
+                .flatMap(name -> automaticMounts(resources, target, name))
+                .filter(mount -> mount.getKey().equals(key))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElseGet(
+                        () -> Objects.requireNonNull(ProjectVolumes.all(resources, target.id(), target.owned(resources))
+                                        .get(key))
+                                .id());
+    }
+
+    /** Returns the key and the id of each volume that a service mounts although the file does not have it. */
+    private static Stream<Map.Entry<String, String>> automaticMounts(
+            Resources resources, ProjectTarget target, String service) {
+        return target
+                .existing(resources, service)
+                .flatMap(found -> found.spec().definition().member().onWorker())
+                .stream()
+                .flatMap(template -> template.options().volumes().stream())
+                .filter(mount -> mount.automatic()
+                        && target.definition().volumes().stream()
+                                .noneMatch(volume ->
+                                        target.volumeId(resources, volume.key()).equals(mount.volume())))
+                .map(mount -> Map.entry(ProjectDefinitions.DECLARED_VOLUME + service + mount.path(), mount.volume()));
     }
 
     private ProjectBundle bundle(

@@ -20,7 +20,6 @@ import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.StoredJson;
-import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.util.List;
@@ -34,8 +33,7 @@ import java.util.stream.Stream;
  * Deploys a project: it pulls all images, checks all changes, and only then makes them. If a service fails or the
  * operation is cancelled, all services return to the version before. Any master resumes it (decision 124).
  */
-public record ProjectDeployJob(
-        ImagePullJob images, RolloutJob rollouts, JobCommandRunner steps, BlobStore blobs, StoreSealer seals)
+public record ProjectDeployJob(ImagePullJob images, RolloutJob rollouts, JobCommandRunner steps, StoreSealer seals)
         implements OperationJob {
 
     static final String TYPE = "project-deploy";
@@ -104,12 +102,12 @@ public record ProjectDeployJob(
             job.stage(CHECK);
             steps.run(job, "begin", ProjectPlan.command("deploy", order.id(), "name " + order.name(), changes -> {
                 ProjectOperations.requireNewest(job, changes.resources(), order.name());
-                new ProjectPlan(order, pulled, changes.context(), blobs, seals)
+                new ProjectPlan(order, pulled, changes.context(), seals)
                         .whyNoRoom()
                         .ifPresent(why -> {
                             throw ProjectOperations.failed("no_room", why + " Nothing was changed.");
                         });
-                var _ = order.begin(changes, attemptOf(job), pulled, blobs, seals);
+                var _ = order.begin(changes, attemptOf(job), pulled, seals);
             }));
         }
         Optional<ProjectVersion> begun = versionOf(job.resources(), job, order.id());

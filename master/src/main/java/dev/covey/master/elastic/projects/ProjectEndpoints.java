@@ -18,6 +18,7 @@ import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandPreview;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpRoute;
@@ -51,7 +52,8 @@ public record ProjectEndpoints(
     private static final String TAG = ElasticKinds.PROJECT.plural();
     private static final String ALL = ApiEndpoint.SELF + "/projects";
     private static final String ONE = ALL + "/{project}";
-    private static final QueryParameter VOLUMES = QueryParameter.flag("volumes", "Also deletes the project's volumes.");
+    private static final QueryParameter VOLUMES =
+            QueryParameter.flag("volumes", "Also moves the project's volumes to the trash.");
     private static final QueryParameter REPOSITORY =
             QueryParameter.text("repository", "The backup repository. Default: the only one.");
 
@@ -62,13 +64,15 @@ public record ProjectEndpoints(
      * @param compose A Compose file that needs no other files.
      * @param variables The text of that file's .env.
      * @param source Where the files are, such as a host and a directory. A deploy from another source than the last one
-     *     needs a confirmation.
+     *     needs takeOver.
+     * @param takeOver Agrees to the takeovers that the plan lists. It confirms no loss of data.
      */
     record DeployProjectRequest(
             Optional<ProjectDefinition> definition,
             Optional<String> compose,
             Optional<String> variables,
-            String source) {
+            String source,
+            Optional<Boolean> takeOver) {
         @Override
         public String toString() {
             return "DeployProjectRequest[redacted]";
@@ -112,7 +116,7 @@ public record ProjectEndpoints(
                 ONE,
                 new EndpointDoc(
                                 TAG,
-                                "Deletes a project. Its volumes stay unless they are asked for.",
+                                "Moves a project to the trash. Its volumes stay unless they are asked for.",
                                 EndpointDoc.Payload.NONE,
                                 202,
                                 EndpointDoc.Payload.of(OperationView.class))
@@ -261,7 +265,7 @@ public record ProjectEndpoints(
         return new StartProjectDeploy(
                 ids.id(),
                 context -> StartProjectDeploy.deploying(name, body.source(), definition, context),
-                blobs,
+                body.takeOver().orElse(false),
                 seals);
     }
 
@@ -277,7 +281,7 @@ public record ProjectEndpoints(
         var command = new StartProjectDeploy(
                 ids.id(),
                 context -> StartProjectDeploy.repeating(call.variable("project"), version, context, seals),
-                blobs,
+                true,
                 seals);
         return call.isDryRun()
                 ? ApiResponse.json(executor.dryRun(call, call.caller().actor(), command::preview))
@@ -294,8 +298,13 @@ public record ProjectEndpoints(
             return ApiResponse.json(executor.dryRun(call, call.caller().actor(), context -> {
                 var project = context.resources().find(ElasticKinds.PROJECT, call.variable("project"));
                 return PlanView.deletion(
-                                List.of(project), List.of("Its services, jobs, domains and files are deleted."))
-                        .destroying(ProjectDeleteJob.losses(context.resources(), project.spec(), volumes));
+                                List.of(project),
+                                List.of("It goes to the trash with its services, jobs, domains and files."))
+                        .destroying(CommandPreview.of(
+                                        ProjectDeleteJob.trashing(
+                                                new ProjectDeleteJob.Parameters(project.name(), project.id(), volumes)),
+                                        context)
+                                .destroys());
             }));
         }
         String operation = ids.id();
@@ -305,14 +314,15 @@ public record ProjectEndpoints(
             if (volumes) {
                 context.actor().require(TokenScope.Verb.DELETE, GuestKinds.VOLUME.plural());
             }
-            ProjectOperations.requireConfirmed(
-                    context, ProjectDeleteJob.losses(context.resources(), project.spec(), volumes));
-            return ProjectOperations.start(
-                    context,
-                    operation,
-                    ProjectDeleteJob.TYPE,
-                    project.name(),
-                    new ProjectDeleteJob.Parameters(project.name(), project.id(), volumes));
+            var asked = new ProjectDeleteJob.Parameters(project.name(), project.id(), volumes);
+            context.dataLoss()
+                    .check(
+                            context.resources(),
+                            ProjectDeleteJob.trashing(asked)
+                                    .plan(context)
+                                    .builder()
+                                    .changes());
+            return ProjectOperations.start(context, operation, ProjectDeleteJob.TYPE, project.name(), asked);
         });
     }
 

@@ -1,6 +1,8 @@
 package dev.covey.master.elastic.projects;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.elastic.control.ProjectVersion;
+import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
@@ -8,6 +10,8 @@ import dev.covey.master.guests.scheduler.Scheduler;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.DataLossGuard;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.model.Resource;
@@ -28,7 +32,6 @@ import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.pki.Sha256Digests;
-import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,10 +56,7 @@ final class ProjectPlan {
     private final ChangeSequence changes;
     private final List<String> uploads = new ArrayList<>();
     private final ProjectTarget target;
-    private final ProjectImages oldImages;
-
-    /** The ids of the services that still have their instance's own disk while a failure could undo the deploy. */
-    private final Set<String> keptUntilSuccess;
+    private final DataLossGuard guard;
 
     /**
      * Throws the refusal of the first step that would fail.
@@ -64,16 +64,17 @@ final class ProjectPlan {
      * @param pulled the ids of the images that have been pulled. The last pull, or a placeholder, stands in for the
      *     others
      */
-    ProjectPlan(
-            DeployOrder order, Map<String, String> pulled, CommandContext context, BlobStore blobs, StoreSealer seals) {
+    ProjectPlan(DeployOrder order, Map<String, String> pulled, CommandContext context, StoreSealer seals) {
         this.order = order;
         this.before = context.resources();
-        this.was =
-                before.get(ElasticKinds.PROJECT, order.id()).map(Resource::spec).orElse(ProjectSpec.EMPTY);
+        this.was = before.get(ElasticKinds.PROJECT, order.id())
+                .map(Resource::spec)
+                .orElseGet(() -> TrashedProjects.inheritance(before, order.name()));
+        this.guard = context.dataLoss();
         this.changes = new ChangeSequence(context);
         Map<String, String> images = images(pulled);
         AtomicReference<ProjectTarget> begun = new AtomicReference<>();
-        step(part -> begun.set(order.begin(part, "", images, blobs, seals)));
+        step(part -> begun.set(order.begin(part, "", images, seals)));
         this.target = Objects.requireNonNull(begun.get());
         DeploySteps steps = new DeploySteps(target, seals);
         for (String name :
@@ -81,10 +82,8 @@ final class ProjectPlan {
             ServiceDefinition service = target.definition().service(name).orElseThrow();
             step(part -> steps.write(part, service));
         }
-        this.keptUntilSuccess =
-                was.services().values().stream().filter(this::keepsData).collect(Collectors.toSet());
         step(steps::cleanUp);
-        this.oldImages = new ProjectImages(before, blobs);
+        requireOneWriter();
     }
 
     /** Returns a command that makes changes to a project in one transaction. */
@@ -94,6 +93,31 @@ final class ProjectPlan {
             work.accept(part);
             return part.plan(project, detail);
         });
+    }
+
+    /**
+     * A volume that moves to another service would also stay at the VOLUME of its old one, and both would open its
+     * data.
+     */
+    private void requireOneWriter() {
+        Resources after = changes.resources();
+        for (var service : target.owned(after).services().entrySet()) {
+            template(after, service.getValue()).stream()
+                    .flatMap(template -> template.options().volumes().stream())
+                    .filter(VolumeMount::automatic)
+                    .forEach(mount -> PlacedVolume.find(after, mount.volume()).services(after).stream()
+                            .filter(other -> !other.id().equals(service.getValue())
+                                    && template(before, other.id())
+                                            .filter(old -> old.mounts(mount.volume()))
+                                            .isEmpty())
+                            .findFirst()
+                            .ifPresent(other -> {
+                                throw CommandPreconditions.conflict(
+                                        "in_use",
+                                        "Service '%s' keeps its data at %s in the volume that '%s' is to get. Mount another volume there, or name that one in both services."
+                                                .formatted(service.getKey(), mount.path(), other.name()));
+                            }));
+        }
     }
 
     private void step(Consumer<ChangeSequence> work) {
@@ -173,7 +197,8 @@ final class ProjectPlan {
                 order.name(),
                 diff(),
                 notes(),
-                Stream.concat(takeovers().stream(), losses().stream()).toList(),
+                takeovers(),
+                guard.losses(before, changes.transaction().changes()),
                 uploads,
                 architecture);
     }
@@ -208,15 +233,19 @@ final class ProjectPlan {
                     .forEach(secret -> notes.add(
                             "Service '%s' gets the cluster's secret '%s'.".formatted(service.name(), secret.name())));
         }
-        Set<String> mounted = target.definition().volumes().stream()
-                .map(volume -> target.volumeId(after, volume.key()))
-                .collect(Collectors.toSet());
-        target.owned(after).volumes().values().stream()
-                .filter(volume -> !mounted.contains(volume.id()))
+        ProjectVolumes.all(after, order.id(), target.owned(after)).values().stream()
+                .filter(volume -> volume.mounters(after).findAny().isEmpty())
                 .forEach(volume -> notes.add(
                         "No service mounts volume '%1$s'. Its data stays until you run 'covey volume delete %1$s'."
-                                .formatted(after.require(GuestKinds.VOLUME, volume.id())
-                                        .name())));
+                                .formatted(volume.name())));
+        after.list(GuestKinds.VOLUME).stream()
+                .filter(volume -> volume.spec().inTrash()
+                        && before.get(GuestKinds.VOLUME, volume.id())
+                                .filter(old -> !old.spec().inTrash())
+                                .isPresent())
+                .forEach(volume -> notes.add(
+                        "The data in volume '%s' goes to the trash, which keeps it for seven days. No other service gets it."
+                                .formatted(volume.spec().trashed().orElseThrow().name())));
         target.definition().volumes().stream()
                 .filter(volume -> !volume.seed().isEmpty())
                 .flatMap(volume -> before.get(GuestKinds.VOLUME, target.volumeId(after, volume.key())).stream())
@@ -272,10 +301,20 @@ final class ProjectPlan {
     }
 
     private Stream<Resource<VolumeSpec, VolumeStatus>> takenVolumes() {
-        Set<String> mounted = mountedBefore();
+        Set<String> mounted = Stream.concat(
+                        mountedBefore().stream(),
+                        ProjectVersion.list(before.view(), order.id()).stream()
+                                .flatMap(version -> version.volumes().values().stream()))
+                .collect(Collectors.toSet());
         return target.owned(changes.resources()).volumes().values().stream()
                 .filter(volume -> !was.owns(volume.id()) && !mounted.contains(volume.id()))
-                .flatMap(volume -> before.get(GuestKinds.VOLUME, volume.id()).stream());
+                .flatMap(volume -> before.get(GuestKinds.VOLUME, volume.id()).stream())
+                .filter(volume -> changes.resources()
+                        .require(GuestKinds.VOLUME, volume.id())
+                        .spec()
+                        .declaredBy()
+                        .filter(by -> by.owner().startsWith(AutomaticMounts.ownerIn(order.id(), "")))
+                        .isEmpty());
     }
 
     /** Returns a sentence for each thing of somebody else that the deploy may be taking. */
@@ -292,7 +331,6 @@ final class ProjectPlan {
         }
 
         takenVolumes()
-                .filter(volume -> !KeptVolumes.isFrom(volume, order.source()))
                 .filter(volume -> PlacedVolume.of(before, volume).location().provisioned()
                         || volume.spec().holdsData())
                 .forEach(volume -> sentences.add(
@@ -309,63 +347,10 @@ final class ProjectPlan {
         return sentences;
     }
 
-    private List<String> losses() {
-        List<String> sentences = new ArrayList<>();
-        was.services().forEach((name, id) -> {
-            if (keepsData(id)) {
-                sentences.addAll(uncoveredPaths(name, id));
-            } else {
-                String when = keptUntilSuccess.contains(id)
-                        ? ""
-                        : " That happens before the new version starts, so the data is gone even if the deploy fails.";
-                loss(before, name, id).ifPresent(sentence -> sentences.add(sentence + when));
-            }
-        });
-        return sentences;
-    }
-
-    /** Returns whether the service with this id has data of its own after the steps so far. */
-    private boolean keepsData(String service) {
-        return changes.resources()
-                .get(ElasticKinds.ELASTIC_CLUSTER, service)
-                .filter(found -> found.spec().definition().shape().keepsData())
-                .isPresent();
-    }
-
-    /** A volume that takes the place of a VOLUME gets a copy of its data, and the original stays below the mount. */
-    private List<String> uncoveredPaths(String name, String service) {
-        Optional<WorkerInstanceSpec> old = template(before, service);
-        List<String> mounted = mountedPaths(template(changes.resources(), service));
-        return mountedPaths(old).stream()
-                .filter(path -> !mounted.contains(path))
-                .filter(path -> oldImages.declaredPaths(old.orElseThrow().image()).stream()
-                        .anyMatch(declared -> (path + "/").startsWith(declared + "/")))
-                .map(path ->
-                        "Service '%s' continues at %s with the files that it had before that volume, which may be an outdated copy of its data."
-                                .formatted(name, path))
-                .toList();
-    }
-
     private static Optional<WorkerInstanceSpec> template(Resources resources, String service) {
         return resources
                 .get(ElasticKinds.ELASTIC_CLUSTER, service)
                 .flatMap(found -> found.spec().definition().member().onWorker());
-    }
-
-    private static List<String> mountedPaths(Optional<WorkerInstanceSpec> template) {
-        return template.stream()
-                .flatMap(found -> found.options().volumes().stream())
-                .map(VolumeMount::path)
-                .toList();
-    }
-
-    /** Returns a sentence about the data that goes with a service's instance, if there is any. */
-    static Optional<String> loss(Resources resources, String name, String service) {
-        return Optional.of(pathsOutsideVolumes(resources, service))
-                .filter(paths -> !paths.isEmpty())
-                .map(paths ->
-                        "The data of service '%s' in its image's VOLUME %s is deleted, because no volume is mounted there."
-                                .formatted(name, String.join(", ", paths)));
     }
 
     /** Returns the VOLUMEs of a service's image whose data is on its instance's own disk. */
@@ -373,7 +358,7 @@ final class ProjectPlan {
         return members(resources, service)
                 .filter(member -> member.spec().updatesInPlace())
                 .flatMap(member -> ObservedInstance.of(resources.view(), member.id()).stream())
-                .flatMap(report -> report.declaredPaths().stream())
+                .flatMap(report -> report.unmovedPaths().stream())
                 .toList();
     }
 

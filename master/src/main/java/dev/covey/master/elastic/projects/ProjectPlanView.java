@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  *
  * @param changes One entry for each service and job, and for each volume and domain that changes.
  * @param notes Sentences about what differs from Docker, and about what stays behind.
- * @param destroys Sentences about the data that is lost or taken over. If there are any, the deploy needs
- *     destroyData=true.
+ * @param takeovers Sentences about what the deploy takes from somebody else. If there are any, it needs takeOver.
+ * @param destroys Sentences about what cannot be undone. If there are any, the deploy needs destroyData=true.
  * @param uploads The digests of the archives and built images that must be uploaded first.
  * @param architecture That of the workers, for which images must be built; empty if it is unknown.
  */
@@ -18,6 +18,7 @@ record ProjectPlanView(
         String project,
         List<ProjectChange> changes,
         List<String> notes,
+        List<String> takeovers,
         List<String> destroys,
         List<String> uploads,
         String architecture) {
@@ -45,6 +46,7 @@ record ProjectPlanView(
                 project,
                 changes,
                 Stream.concat(more.stream(), notes.stream()).toList(),
+                takeovers,
                 destroys,
                 uploads,
                 architecture);

@@ -9,6 +9,7 @@ import dev.covey.master.elastic.projects.ProjectBundle.SavedPart;
 import dev.covey.master.elastic.projects.ProjectBundle.SavedVolume;
 import dev.covey.master.guests.archives.ArchiveTransfer;
 import dev.covey.master.guests.backups.RepositoryArchives;
+import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.guests.scheduler.WorkerInventory;
@@ -316,8 +317,12 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                         var volume = changes.resources().require(GuestKinds.VOLUME, volumeId(part, saved));
                         changes.add(changes.context()
                                 .newTransaction()
-                                .update(volume, volume.spec().filledBy("")));
-                        project = project.withVolume(saved.key(), new OwnedVolume(volume.id(), ""));
+                                .update(
+                                        volume,
+                                        volume.spec().filledBy("").withDeclaredBy(declaredBy(saved.key(), bundle))));
+                        if (declaredBy(saved.key(), bundle).isEmpty()) {
+                            project = project.withVolume(saved.key(), new OwnedVolume(volume.id(), ""));
+                        }
                     }
                 }
                 changes.resources()
@@ -345,6 +350,20 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                     .forEach(secret -> changes.add(new SecretKind(jobs.seals(), List.of())
                             .declare()
                             .command("create", WriteRequest.of("", Json.tree(secret)))));
+        }
+
+        /**
+         * Returns the service and the VOLUME that a saved volume belongs to, if the project's file does not name it.
+         */
+        private Optional<VolumeSpec.DeclaredBy> declaredBy(String key, ProjectBundle bundle) {
+            return Optional.of(key)
+                    .filter(_ -> key.startsWith(ProjectDefinitions.DECLARED_VOLUME)
+                            && bundle.definition().volumes().stream()
+                                    .noneMatch(volume -> volume.key().equals(key)))
+                    .map(_ -> new VolumeSpec.DeclaredBy(
+                            AutomaticMounts.ownerIn(
+                                    id, key.substring(ProjectDefinitions.DECLARED_VOLUME.length(), key.indexOf('/'))),
+                            key.substring(key.indexOf('/'))));
         }
 
         private void discardVolumes(ChangeSequence changes) {

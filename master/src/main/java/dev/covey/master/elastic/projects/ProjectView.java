@@ -160,12 +160,8 @@ public record ProjectView(
                 spec.source(),
                 operation.map(Resource::id).orElse(""),
                 services,
-                spec.volumes().entrySet().stream()
-                        .flatMap(entry -> resources
-                                .get(GuestKinds.VOLUME, entry.getValue().id())
-                                .map(volume ->
-                                        volume(entry.getKey(), PlacedVolume.of(resources, volume), spec, context))
-                                .stream())
+                ProjectVolumes.all(resources, resource.id(), spec).entrySet().stream()
+                        .map(entry -> volume(entry.getKey(), entry.getValue(), spec, context))
                         .toList(),
                 versions,
                 spec.backedUpAt());

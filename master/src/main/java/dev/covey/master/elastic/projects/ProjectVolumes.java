@@ -1,7 +1,10 @@
 package dev.covey.master.elastic.projects;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.elastic.control.ProjectVersion;
+import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.TrashedVolumes;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.guests.volumes.VolumeEndpoints;
 import dev.covey.master.guests.volumes.VolumeSettings;
@@ -16,6 +19,7 @@ import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.elastic.ProjectSpec.OwnedVolume;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.ImageSpec;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.model.json.Json;
@@ -23,15 +27,43 @@ import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Creates, takes over and changes the volumes of a project. It never deletes one. Used once. */
+/** Creates, takes over and changes the volumes that a project's file names. It never deletes one. Used once. */
 record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
 
     private static final long MAX_DEFAULT_BYTES = 10L << 30;
     private static final long GIBIBYTE = 1L << 30;
     private static final int DEFAULT_VOLUMES_PER_DISK = 8;
+
+    /** Returns the volumes of the project with this id by their keys, with those that Covey has given its services. */
+    static Map<String, PlacedVolume> all(Resources resources, String id, ProjectSpec project) {
+        Map<String, PlacedVolume> all = new TreeMap<>();
+        project.volumes()
+                .forEach((key, owned) -> resources
+                        .get(GuestKinds.VOLUME, owned.id())
+                        .ifPresent(volume -> all.put(key, PlacedVolume.of(resources, volume))));
+        String prefix = AutomaticMounts.ownerIn(id, "");
+        AutomaticMounts.declared(resources, owner -> owner.startsWith(prefix))
+                .filter(volume -> !volume.spec().inTrash() && !project.owns(volume.id()))
+                .forEach(volume -> {
+                    VolumeSpec.DeclaredBy by = volume.spec().declaredBy().orElseThrow();
+                    all.putIfAbsent(
+                            ProjectDefinitions.DECLARED_VOLUME + by.owner().substring(prefix.length()) + by.path(),
+                            volume);
+                });
+        all.values().removeIf(volume -> volume.spec().inTrash());
+        return all;
+    }
+
+    /** A key with another name is another volume. */
+    static String identity(VolumeDefinition volume) {
+        return volume.key() + " " + volume.name();
+    }
 
     /** Gives the project each volume of its definition. */
     void prepare() {
@@ -42,6 +74,7 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
                     requireUsable(volume);
                 } else {
                     existing(volume)
+                            .or(() -> adopt(volume))
                             .ifPresentOrElse(found -> update(volume, found), () -> create(volume, defaultBytes));
                 }
             });
@@ -81,25 +114,73 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
     /** A volume that only happens to have the derived name stays with whatever uses it. */
     private Optional<Resource<VolumeSpec, VolumeStatus>> existing(VolumeDefinition volume) {
         Resources resources = changes.resources();
-        Optional<Resource<VolumeSpec, VolumeStatus>> owned = Optional.ofNullable(
+        boolean renamed = target.previous().stream()
+                .flatMap(old -> old.volumes().stream())
+                .anyMatch(old -> old.key().equals(volume.key()) && !old.name().equals(volume.name()));
+        Optional<String> earlier = ProjectVersion.list(resources.view(), target.id()).stream()
+                .flatMap(version -> Stream.ofNullable(version.volumes().get(identity(volume))))
+                .findFirst();
+        Optional<String> owned = Optional.ofNullable(
                         target.owned(resources).volumes().get(volume.key()))
-                .flatMap(each -> resources.get(GuestKinds.VOLUME, each.id()));
-        boolean renamed = !volume.name().isEmpty()
-                && target.previous().stream()
-                        .flatMap(old -> old.volumes().stream())
-                        .anyMatch(old ->
-                                old.key().equals(volume.key()) && !old.name().equals(volume.name()));
-        if (owned.isPresent() && !renamed) {
-            return owned;
+                .map(OwnedVolume::id)
+                .filter(_ -> !renamed || volume.name().isEmpty());
+        Optional<PlacedVolume> known = earlier.or(() -> owned)
+                .flatMap(id -> TrashedVolumes.available(resources, id))
+                .filter(found -> otherOwner(found.resource()).isEmpty()
+                        && (!found.spec().inTrash() || target.repeats().isPresent()));
+        if (known.isPresent()) {
+            TrashedVolumes.takeOut(changes, known.get());
+            return resources.get(GuestKinds.VOLUME, known.get().id());
         }
         var named = resources.named(GuestKinds.VOLUME, nameOf(target.name(), volume));
         if (!volume.name().isEmpty()) {
             named.ifPresent(this::requireNotForeign);
             return named;
         }
-        return KeptVolumes.find(resources, target.name(), volume.key())
-                .or(() -> named)
-                .filter(found -> ProjectSpec.owning(resources, found.id()).isEmpty() && !isUsedElsewhere(found));
+        return named.filter(found -> ProjectSpec.owning(resources, found.id()).isEmpty()
+                && found.spec().declaredBy().isEmpty()
+                && !isUsedElsewhere(found));
+    }
+
+    /**
+     * A new volume at the place of an automatic one is that volume under another name, so its data stays where it is.
+     */
+    private Optional<Resource<VolumeSpec, VolumeStatus>> adopt(VolumeDefinition volume) {
+        Resources resources = changes.resources();
+        Set<String> named = target.definition().volumes().stream()
+                .flatMap(each ->
+                        Stream.ofNullable(target.owned(resources).volumes().get(each.key())))
+                .map(OwnedVolume::id)
+                .collect(Collectors.toSet());
+        Optional<Resource<VolumeSpec, VolumeStatus>> automatic = target.definition().services().stream()
+                .flatMap(service -> service.volumes().stream()
+                        .filter(mount -> mount.volume().equals(volume.key())
+                                && volume.seed().isEmpty())
+                        .flatMap(mount -> automaticAt(service.name(), mount.path()).stream()))
+                .filter(id -> !named.contains(id))
+                .findFirst()
+                .flatMap(id -> resources.get(GuestKinds.VOLUME, id));
+        automatic
+                .filter(found -> !found.name().equals(nameOf(target.name(), volume)))
+                .ifPresent(found -> changes.write(builder -> builder.update(
+                        found,
+                        found.meta()
+                                .named(changes.freeName(GuestKinds.VOLUME, nameOf(target.name(), volume)))
+                                .next(),
+                        found.spec())));
+        return automatic.map(found -> resources.require(GuestKinds.VOLUME, found.id()));
+    }
+
+    private Optional<String> automaticAt(String service, String path) {
+        Resources resources = changes.resources();
+        return target.existing(resources, service)
+                .flatMap(found -> found.spec().definition().member().onWorker())
+                .flatMap(template -> template.options().mountAt(path))
+                .filter(VolumeMount::automatic)
+                .map(VolumeMount::volume)
+                .or(() -> Optional.ofNullable(all(resources, target.id(), target.owned(resources))
+                                .get(ProjectDefinitions.DECLARED_VOLUME + service + path))
+                        .map(PlacedVolume::id));
     }
 
     private boolean isUsedElsewhere(Resource<VolumeSpec, VolumeStatus> volume) {
@@ -114,7 +195,7 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
     static String nameOf(String project, VolumeDefinition volume) {
         String local = volume.key().matches("[./].*")
                 ? ("folder-" + volume.key().replaceAll("^[./]+", "").replace('/', '-')).replaceFirst("-$", "")
-                : volume.key().replace(ProjectImages.DECLARED_VOLUME, "");
+                : volume.key().replace(ProjectDefinitions.DECLARED_VOLUME, "");
         return volume.name().isEmpty() ? project + "-" + local : volume.name();
     }
 
@@ -134,17 +215,18 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
                         seed.map(Resource::id).orElse("")));
     }
 
-    /** A volume that the key stood for before stays in the project, under a key that no file has. */
+    /**
+     * A volume that the key stood for before leaves the project with its data. The version that named it still finds
+     * it.
+     */
     private void own(VolumeDefinition volume, OwnedVolume next) {
         changes.updateProject(target.id(), project -> {
             Map<String, OwnedVolume> all = new TreeMap<>(project.volumes());
             all.entrySet()
-                    .removeIf(each -> each.getKey().startsWith("former:")
-                            && each.getValue().id().equals(next.id()));
-            Optional.ofNullable(all.put(volume.key(), next))
-                    .filter(old ->
-                            !old.id().equals(next.id()) && changes.resources().exists(GuestKinds.VOLUME, old.id()))
-                    .ifPresent(old -> all.put("former:" + old.id(), old));
+                    .removeIf(each -> each.getValue().id().equals(next.id())
+                            && target.definition().volumes().stream()
+                                    .noneMatch(other -> other.key().equals(each.getKey())));
+            all.put(volume.key(), next);
             return project.withVolumes(all);
         });
     }

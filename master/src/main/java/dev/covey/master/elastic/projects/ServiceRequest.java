@@ -3,6 +3,7 @@ package dev.covey.master.elastic.projects;
 import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.elastic.settings.NodePortAllocator;
 import dev.covey.master.elastic.settings.RolloutOverride;
+import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.secrets.SecretKind;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
@@ -57,7 +58,7 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
         addVolumes(fields);
         addFiles(fields, before);
         choosePorts(fields, before);
-        List<ServiceDefinition> sharers = ProjectImages.sharers(target.definition(), service);
+        List<ServiceDefinition> sharers = ProjectDefinitions.sharers(target.definition(), service);
         if (sharers.size() > 1 && !fields.has("together")) {
             // Services fail over only with those that share their volumes.
             String first = sharers.stream()
@@ -70,6 +71,12 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
             fields.put("together", protects ? target.name() + "/" + first : target.name());
         }
 
+        String place = AutomaticMounts.ownerIn(target.id(), service.name());
+        if (fields.path("maxSize").asInt(1) == 1
+                && !ProjectDefinitions.isJob(service)
+                && AutomaticMounts.declared(resources, place::equals).findAny().isPresent()) {
+            fields.putIfAbsent("stateful", JsonNodeFactory.instance.booleanNode(true));
+        }
         before.ifPresent(old -> resetOthers(fields, old));
         return fields;
     }
@@ -201,7 +208,7 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
     /** Turns the fields into a merge patch that gives every other setting its default. */
     private void resetOthers(ObjectNode fields, ElasticSpec old) {
         WorkerInstanceSpec member = old.member().onWorker().orElseThrow();
-        boolean alone = fields.path("maxSize").asInt(1) == 1 && !ProjectImages.isJob(service);
+        boolean alone = fields.path("maxSize").asInt(1) == 1 && !ProjectDefinitions.isJob(service);
         boolean declares = changes.resources()
                 .require(GuestKinds.IMAGE, fields.path("image").asString(""))
                 .spec()

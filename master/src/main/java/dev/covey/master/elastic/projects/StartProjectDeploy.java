@@ -27,7 +27,6 @@ import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.SiteAddress;
-import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +42,10 @@ import java.util.stream.Stream;
  *
  * @param operation id that the operation will have
  * @param order builds the request from the present state
+ * @param takesOver whether the caller agrees to take a project or a volume from somebody else
  */
 record StartProjectDeploy(
-        String operation, Function<CommandContext, DeployOrder> order, BlobStore blobs, StoreSealer seals)
+        String operation, Function<CommandContext, DeployOrder> order, boolean takesOver, StoreSealer seals)
         implements Command {
 
     /** The fields of settings that name something outside a project. */
@@ -170,7 +170,12 @@ record StartProjectDeploy(
                     "The project has no upload %.12s. Upload it first."
                             .formatted(plan.uploads().getFirst()));
         }
-        ProjectOperations.requireConfirmed(context, plan.view().destroys());
+        ProjectPlanView view = plan.view();
+        if (!takesOver && !view.takeovers().isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "takes_over", String.join(" ", view.takeovers()) + " To agree, repeat the request with takeOver.");
+        }
+        ProjectOperations.requireConfirmed(context, view.destroys());
         SealedSecret sealed = seals.seal(new Key(CoreKinds.OPERATION, operation).specRow(), Json.text(asked));
         return ProjectOperations.start(
                 context,
@@ -181,7 +186,7 @@ record StartProjectDeploy(
     }
 
     private ProjectPlan check(DeployOrder asked, CommandContext context) {
-        ProjectPlan plan = new ProjectPlan(asked, Map.of(), context, blobs, seals);
+        ProjectPlan plan = new ProjectPlan(asked, Map.of(), context, seals);
         if (!context.actor().scope().project().isEmpty() && asked.rollbackTo().isEmpty()) {
             Set<String> granted = plan.previous().stream()
                     .flatMap(old -> outsiders(old, asked, context.resources()))

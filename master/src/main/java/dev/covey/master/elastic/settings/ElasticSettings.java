@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -190,13 +191,15 @@ public record ElasticSettings(
     public ElasticSpec spec(
             Optional<ElasticSpec> before,
             Optional<InstanceSpec> base,
+            UnaryOperator<InstanceSpec> withData,
             Resources resources,
             String row,
             StoreSealer seals) {
         requireWorkerBalancers();
         checkShape(before);
         InstanceSpec asked = template.cloud().isEmpty()
-                ? template.onWorkers(base.filter(each -> !each.runsInCloud()), servesVpn(), resources, row, seals)
+                ? withData.apply(template.onWorkers(
+                        base.filter(each -> !each.runsInCloud()), servesVpn(), resources, row, seals))
                 : inCloud(before, resources, row, seals);
         FieldChecks.require(!jobs.job() || !template.protect(), "protect", "cannot be set for a job.");
         FieldChecks.require(

@@ -52,8 +52,9 @@ import java.util.Optional;
  * @param volumes The volumes to mount. They make a service stateful.
  * @param hostPorts Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They
  *     make a service stateful.
- * @param stateful Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and
- *     its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.
+ * @param stateful Whether it has one instance that stays on its worker and is updated in place, keeping its volumes.
+ *     Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a
+ *     VOLUME.
  * @param together Affinity group: its instances share a worker.
  * @param protect Whether its volumes are replicated to another worker, where it starts if its own worker is lost. Like
  *     any singleton, it stops while its worker reaches no master.
@@ -103,8 +104,7 @@ public record InstanceTemplate(
     static final int SHUTDOWN_SECONDS = 10;
 
     public InstanceTemplate {
-        stateful |= !volumes.isEmpty() || !hostPorts.isEmpty();
-        FieldChecks.require(!protect || !volumes.isEmpty(), "protect", "needs a volume with the service's data.");
+        stateful |= !volumes.isEmpty() || !hostPorts.isEmpty() || protect;
         FieldChecks.require(
                 restartPolicy != InstanceOptions.RestartPolicy.NEVER,
                 "restartPolicy",
@@ -143,6 +143,7 @@ public record InstanceTemplate(
                 member.onWorker().map(each -> each.options().shutdownSeconds()).orElse(SHUTDOWN_SECONDS),
                 member.onWorker().stream()
                         .flatMap(each -> each.options().volumes().stream())
+                        .filter(mount -> !mount.automatic())
                         .map(mount -> new InstanceSettings.MountRequest(
                                 mount.volume(), Optional.of(mount.path()), Optional.of(mount.readOnly())))
                         .toList(),

@@ -92,7 +92,18 @@ record ChangeInstance(InstanceSettings settings, SettingsWrite write, StoreSeale
         PlacedVolume.attachedTo(resources, next)
                 .forEach(volume -> VolumeAttachments.requireClassAllowsSharing(resources, volume, old.id(), next));
         WorkerInventory.requireRoom(resources, old, next);
-        return next;
+        CommandContext context = write.change().context();
+        return TrashedRoots.workerOf(resources, old).isPresent()
+                        && !digest(resources, old.spec()).equals(digest(resources, next))
+                ? TrashedRoots.replace(
+                        context, builder, old, next, context.ids().id())
+                : next;
+    }
+
+    private static Optional<String> digest(Resources resources, WorkerInstanceSpec instance) {
+        return resources
+                .get(GuestKinds.IMAGE, instance.image())
+                .map(image -> image.spec().digest());
     }
 
     private WorkerInstanceSpec pinned(

@@ -141,7 +141,8 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setInstance(spec.instance())
                 .setMoves(volume.location().moves())
                 .setFailovers(volume.location().failovers())
-                .setDelete(spec.deleting());
+                .setDelete(spec.deleting())
+                .setTrashed(spec.inTrash());
         if (volume.isUnverified(resources.view())) {
             item.setHold("Waiting for the restored cluster to find the newest copy of volume '%s'."
                     .formatted(volume.name()));
@@ -326,7 +327,8 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .addAllDroppedCapabilities(spec.setting().privileges().droppedCapabilities())
                 .setMaxProcesses(spec.setting().privileges().maxProcesses())
                 .addAllCommand(spec.command())
-                .setProtect(options.protect() && spec.owner().isEmpty())
+                .setProtect(AutomaticVolumeController.serves(resources, spec))
+                .setRoot(options.root())
                 .setShutdownSeconds(options.shutdownSeconds())
                 .setBootOrder(options.bootOrder())
                 .setBootDelaySeconds(options.bootDelaySeconds());

@@ -61,7 +61,7 @@ public record GuestView(
     public record GuestSnapshotView(String name, Instant at, List<String> volumes) {
         static List<GuestSnapshotView> of(List<PlacedVolume> volumes) {
             return volumes.stream()
-                    .flatMap(volume -> volume.snapshots().stream())
+                    .flatMap(volume -> volume.liveSnapshots().stream())
                     .map(snapshot -> new GuestSnapshotView(
                             snapshot.name(),
                             snapshot.at(),

@@ -11,6 +11,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ExitReport;
 import dev.covey.wire.v1.ItemStatus;
@@ -76,7 +77,10 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
                 Optional.of(reported.getExit()).flatMap(InstanceAssignments::exit),
                 Optional.of(reported.getHealthy()).filter(_ -> reported.hasHealthy()),
                 Optional.of(reported.getVersion()).filter(version -> version > 0),
-                bounded(reported.getDeclaredPathsList()));
+                bounded(reported.getDeclaredPathsList()),
+                bounded(reported.getImageVolumesList()),
+                Optional.of(Math.clamp(reported.getDeclaredBytes(), 0, VolumeSpec.MAX_BYTES))
+                        .filter(_ -> reported.hasDeclaredBytes()));
     }
 
     private static Optional<InstanceExit> exit(ExitReport reported) {

@@ -3,7 +3,6 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.cluster.upgrade.RebootProgress;
 import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.guests.instances.status.OwnDiskSearch;
-import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -11,7 +10,6 @@ import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
-import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.MemberRequest;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -23,15 +21,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Identifies the changes that destroy an instance's own disk or a snapshot of that disk. The own disk holds everything
- * that the instance has written outside its volumes. The instances of stateless elastic clusters are disposable, so no
- * change to them counts as data loss.
+ * Identifies the changes that destroy an instance's own disk, or an image of that disk, past the trash. The own disk
+ * holds everything that the instance has written outside its volumes. The instances of stateless elastic clusters are
+ * disposable, so no change to them counts as data loss.
  */
 public final class InstanceDataLoss {
     /** The rules, for the API's command runner. */
     public static final List<DataLossRule> RULES = List.of(
             new DataLossRule(GuestKinds.INSTANCE, InstanceDataLoss::ofInstance),
-            new DataLossRule(GuestKinds.INSTANCE, InstanceDataLoss::ofProtection),
             new DataLossRule(GuestKinds.INSTANCE, InstanceDataLoss::ofVolumes),
             new DataLossRule(OwnDiskSearch.CHOICE_PREFIX, InstanceDataLoss::ofDiskChoice),
             new DataLossRule(RebootProgress.ROW, InstanceDataLoss::ofReboot),
@@ -65,41 +62,6 @@ public final class InstanceDataLoss {
         return before.list(GuestKinds.WORKER_INSTANCE).stream()
                 .flatMap(old -> loss(old, before, after).stream())
                 .sorted();
-    }
-
-    private static Stream<String> ofProtection(String id, Resources before, Resources after) {
-        var old = before.get(GuestKinds.WORKER_INSTANCE, id);
-        var next = after.get(GuestKinds.WORKER_INSTANCE, id);
-        return old.isEmpty() || next.isEmpty()
-                ? Stream.empty()
-                : Stream.concat(
-                        uncoveredPaths(old.get(), next.get().spec()),
-                        endedFailovers(old.get(), next.get().spec(), before));
-    }
-
-    /** A protected container's data was copied into its volumes, and the original stays below each mount. */
-    private static Stream<String> uncoveredPaths(
-            Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next) {
-        InstanceOptions options = old.spec().options();
-        return options.volumes().stream()
-                .filter(mount -> options.protect() && options.machine().isEmpty() && !next.mounts(mount.volume()))
-                .map(mount ->
-                        "Instance '%s' continues at %s with the files that it had before that volume, which may be an outdated copy of its data."
-                                .formatted(old.name(), mount.path()));
-    }
-
-    /** Containers that share a volume fail over only if all of them are singletons. */
-    private static Stream<String> endedFailovers(
-            Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next, Resources resources) {
-        if (old.spec().kind() != InstanceClass.SINGLETON || next.kind() == InstanceClass.SINGLETON) {
-            return Stream.empty();
-        }
-        return next.options().volumes().stream()
-                .flatMap(
-                        mount -> PlacedVolume.find(resources, mount.volume()).usersBeside(resources, old.id()).stream())
-                .filter(other -> other.spec().kind() == InstanceClass.SINGLETON)
-                .map(other -> "Instance '%s' no longer fails over, because it shares a volume with '%s'."
-                        .formatted(other.name(), old.name()));
     }
 
     private static Stream<String> ofDiskChoice(String id, Resources before, Resources after) {
@@ -146,10 +108,7 @@ public final class InstanceDataLoss {
                 after.get(GuestKinds.WORKER_INSTANCE, old.id()).map(Resource::spec);
         String node = old.status().map(InstanceStatus::node).orElse("");
         if (next.isEmpty() || MemberRequests.isPending(next.get(), MemberRequest.MemberAction.DELETE)) {
-            return Optional.of(disk + "is deleted.");
-        }
-        if (!next.get().image().equals(old.spec().image())) {
-            return Optional.of(disk + "is replaced by the new image at its next start. Only its volumes are kept.");
+            return AutomaticMounts.lossOfUnmovedData(before, old);
         }
         if (availability(before, node).isEmpty()) {
             return Optional.empty();

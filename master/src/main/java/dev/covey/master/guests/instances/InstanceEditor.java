@@ -7,6 +7,7 @@ import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.guests.secrets.SealedEnvironment;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.NoStatus;
@@ -66,7 +67,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 List.of(),
                 false,
                 false,
-                List.of());
+                List.of(),
+                "");
         return new WorkerInstanceSpec(
                 image,
                 "",
@@ -126,6 +128,11 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 old.owner(),
                 setting(old.setting(), builder),
                 options(old.options(), Optional.of(size).filter(_ -> flavorId.isEmpty())));
+        if (settings.protect()
+                && !old.options().protect()
+                && next.options().machine().isEmpty()) {
+            FeatureLevel.of(resources.view()).require(3, "Giving a protected container volumes for its data");
+        }
         if (next.options().machine().isPresent()) {
             FieldChecks.require(
                     size.memoryBytes() >= MIN_MACHINE_MEMORY,
@@ -223,7 +230,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 old.hostPorts(),
                 settings.disposableDisk(),
                 settings.protect(),
-                old.files());
+                old.files(),
+                old.root());
     }
 
     private static InstanceOptions.RestartPolicy usualRestartPolicy(boolean machine) {

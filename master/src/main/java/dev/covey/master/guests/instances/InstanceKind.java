@@ -99,7 +99,7 @@ public final class InstanceKind {
                 .write(
                         new Verb(
                                 "delete",
-                                "Deletes an instance and its own disk, and detaches its volumes. A member of an elastic cluster is drained first.",
+                                "Moves an instance to the trash with its own data, and detaches its other volumes. A member of an elastic cluster is drained and deleted.",
                                 "deleted",
                                 "",
                                 false),

@@ -1,27 +1,20 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.SharingGroup;
-import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.guests.scheduler.WorkerInventory;
-import dev.covey.model.DisplayNames;
 import dev.covey.model.Key;
-import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
-import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -31,22 +24,17 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Carries out the option {@code protect}, with one key for each such instance (decision 121). It gives each of the
- * image's {@code VOLUME}s a volume, and keeps all volumes replicated to one worker that could run the instance.
+ * Carries out the option {@code protect}, with one key for each such instance (decision 121). It keeps all volumes
+ * replicated to one worker that could run the instance.
  */
 public final class ProtectionController implements Controller {
-    /** The size of a new volume, unless the instance has a disk size or its worker has little room. */
-    private static final long DEFAULT_VOLUME_BYTES = 10L << 30;
 
     private static final int DEFAULT_MINUTES = 1;
 
@@ -65,16 +53,12 @@ public final class ProtectionController implements Controller {
                 Key.statusPrefix(GuestKinds.INSTANCE),
                 Key.specPrefix(GuestKinds.VOLUME),
                 Key.statusPrefix(GuestKinds.VOLUME),
-                Key.specPrefix(CoreKinds.NODE),
-                ObservedInstance.PREFIX);
+                Key.specPrefix(CoreKinds.NODE));
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(
-                ControllerOutput.update(GuestKinds.INSTANCE),
-                ControllerOutput.update(GuestKinds.VOLUME),
-                ControllerOutput.creation(CoreKinds.EVENT));
+        return Set.of(ControllerOutput.update(GuestKinds.VOLUME), ControllerOutput.creation(CoreKinds.EVENT));
     }
 
     @Override
@@ -114,78 +98,8 @@ public final class ProtectionController implements Controller {
                                 && status.state() != InstanceStatus.State.BLOCKED)
                         .isPresent())
                 .filter(_ -> InstanceMigration.active(resources.view(), key).isEmpty())
-                .map(instance -> coverDeclaredPaths(instance, context).orElseGet(() -> replicate(instance, context)))
+                .map(instance -> replicate(instance, context))
                 .orElse(ReconcilePlan.NOTHING);
-    }
-
-    /** Only the worker knows the {@code VOLUME}s of an imported image. The container mounts them at its next start. */
-    private static Optional<ReconcilePlan> coverDeclaredPaths(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, ReconcileContext context) {
-        WorkerInstanceSpec spec = instance.spec();
-        String node = instance.status().orElseThrow().node();
-        List<String> paths = ObservedInstance.of(context.view(), instance.id())
-                .filter(report ->
-                        report.node().equals(node) && spec.options().machine().isEmpty())
-                // The template of a service says which volumes its member has.
-                .filter(_ -> spec.owner().isEmpty())
-                .stream()
-                .flatMap(report -> report.declaredPaths().stream())
-                .filter(path -> path.length() > 1 && VolumeMount.isPlain(path))
-                .filter(path -> spec.options().volumes().stream()
-                        .noneMatch(mount -> mount.path().equals(path)))
-                .distinct()
-                .sorted(Comparator.comparingInt(String::length))
-                .limit(InstanceOptions.MAX_VOLUMES - spec.options().volumes().size())
-                .toList();
-        return paths.isEmpty() ? Optional.empty() : Optional.of(addVolumes(instance, paths, context));
-    }
-
-    private static ReconcilePlan addVolumes(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, List<String> paths, ReconcileContext context) {
-        Resources resources = context.untrackedResources();
-        long bytes = volumeBytes(instance, paths.size(), resources);
-        InstanceOptions options = instance.spec().options();
-        List<VolumeMount> mounts = new ArrayList<>(options.volumes());
-        Set<String> names = new LinkedHashSet<>();
-        TransactionBuilder builder = context.newTransaction();
-        for (String path : paths) {
-            String id = context.id("volume %s %s".formatted(instance.id(), path));
-            String name = DisplayNames.prefix(instance.name(), 32) + "-"
-                    + DisplayNames.prefix(path.substring(path.lastIndexOf('/') + 1), 20);
-            if (names.stream().anyMatch(name::equalsIgnoreCase)
-                    || resources.named(GuestKinds.VOLUME, name).isPresent()) {
-                name += "-" + id.substring(id.length() - 8);
-            }
-            names.add(name);
-            mounts.add(new VolumeMount(id, path));
-            builder.create(
-                    ResourceMeta.first(id, name, context.time()),
-                    VolumeSpec.of(bytes, "", new VolumeSpec.Origin("", "", "")).attachedTo(instance.id()));
-        }
-        builder.update(instance, instance.spec().with(options.withVolumes(mounts)));
-        return plan(
-                instance,
-                "gets %s of %d MiB: %s"
-                        .formatted(PluralForms.count(names.size(), "volume"), bytes >> 20, String.join(", ", names)),
-                builder,
-                context);
-    }
-
-    /** The new volumes take at most half of the room on their own worker, and on the largest other one. */
-    private static long volumeBytes(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, int count, Resources resources) {
-        String own = instance.status().orElseThrow().node();
-        WorkerInventory workers = new WorkerInventory(resources, _ -> false);
-        long elsewhere = resources.stream(CoreKinds.NODE)
-                .map(Resource::id)
-                .filter(node -> !node.equals(own) && workers.isOpen(node))
-                .mapToLong(workers::freeDiskBytes)
-                .max()
-                .orElse(Long.MAX_VALUE);
-        long room = Math.min(workers.freeDiskBytes(own), elsewhere) / 2 / count;
-        long asked = InstanceShape.size(resources, instance.spec()).diskBytes();
-        long bytes = Math.min(asked > 0 ? asked : DEFAULT_VOLUME_BYTES, room);
-        return Math.max(VolumeSpec.MIN_FILE_SYSTEM_BYTES, bytes - bytes % VolumeSpec.ALIGNMENT);
     }
 
     /** A worker that is only lost keeps its replicas, because they may be the last copies besides the volumes. */

@@ -119,7 +119,7 @@ public final class VolumeAttachments {
 
     private static WorkerInstanceSpec mounting(
             Resources resources, WorkerInstanceSpec instance, InstanceSettings.MountRequest request) {
-        PlacedVolume volume = PlacedVolume.find(resources, request.volume());
+        PlacedVolume volume = PlacedVolume.findLive(resources, request.volume());
         String path = request.path().orElse("");
         boolean readOnly = request.readOnly().orElse(false);
         if (!instance.canShareVolumes()

@@ -8,6 +8,7 @@ import dev.covey.model.guests.PrivateSubnet;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Allocates IP addresses to instances in one network. For one thread. */
 public final class IpAddressAllocator {
@@ -35,6 +36,13 @@ public final class IpAddressAllocator {
                 .filter(i -> !i.runsInCloud() && i.setting().network().equals(network))
                 .forEach(i -> allocator.taken.add(i.setting().address()));
         return allocator;
+    }
+
+    /** Reserves the address that an instance had, or else another one. */
+    public String again(String address, String instance) {
+        boolean inRange =
+                IntStream.range(0, range.capacity()).mapToObj(range::address).anyMatch(address::equals);
+        return inRange && taken.add(address) ? address : next(instance);
     }
 
     /**

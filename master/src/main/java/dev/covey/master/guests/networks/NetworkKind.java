@@ -16,8 +16,11 @@ import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.NetworkSpec;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Private networks for instances. */
 public final class NetworkKind {
@@ -29,7 +32,7 @@ public final class NetworkKind {
         return ResourceKind.of(GuestKinds.NETWORK, NetworkView.class, NetworkView::of)
                 .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(NetworkSpec.class)
-                        .computing("range", (_, resources) -> freeRange(resources)))
+                        .computing("range", (_, resources) -> freeRange(resources, Optional.empty())))
                 .delete("Deletes a network that no instance uses.")
                 .columns(
                         "Manages private networks for instances.",
@@ -63,10 +66,12 @@ public final class NetworkKind {
     /** An instance in a network. */
     public record Attachment(String id, String name, String address) {}
 
-    private static String freeRange(Resources resources) {
+    /** Returns the range of an earlier network if that is free, or else the first usual one that is. */
+    public static String freeRange(Resources resources, Optional<NetworkSpec> earlier) {
         ClaimRegistry claims = ClaimRegistry.of(resources);
         var owner = new Claim.Owner(new Key(GuestKinds.NETWORK, ""), "a new network");
-        return NetworkSpec.usualRanges()
+        return Stream.concat(
+                        earlier.map(network -> CidrBlock.parse(network.range())).stream(), NetworkSpec.usualRanges())
                 .filter(range -> claims.isFree(owner.addresses("", range, ClaimUse.NETWORK)))
                 .findFirst()
                 .orElseThrow(() -> CommandPreconditions.conflict(

@@ -1,7 +1,12 @@
 package dev.covey.master.guests.placement;
 
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.elastic.ElasticClusterSpec;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -47,6 +52,15 @@ public record PlacedVolume(
         return of(resources, resources.find(GuestKinds.VOLUME, volume));
     }
 
+    /** The same for a volume that a user names, which must not be in the trash. */
+    public static PlacedVolume findLive(Resources resources, String volume) {
+        PlacedVolume found = find(resources, volume);
+        if (found.spec().inTrash()) {
+            throw new ProblemException(new Problem.NotFound(GuestKinds.VOLUME, volume));
+        }
+        return found;
+    }
+
     /** Returns the volumes that are attached to an instance, in the order of attachment. */
     public static List<PlacedVolume> attachedTo(Resources resources, WorkerInstanceSpec instance) {
         return instance.options().volumes().stream()
@@ -72,6 +86,24 @@ public record PlacedVolume(
         return users(resources).stream()
                 .filter(each -> !each.id().equals(instance))
                 .toList();
+    }
+
+    /** Returns the services and jobs whose present settings mount it. */
+    public List<Resource<ElasticClusterSpec, ClusterStatus>> services(Resources resources) {
+        return resources.list(ElasticKinds.ELASTIC_CLUSTER).stream()
+                .filter(service -> service.spec()
+                        .definition()
+                        .member()
+                        .onWorker()
+                        .filter(template -> template.mounts(id()))
+                        .isPresent())
+                .toList();
+    }
+
+    /** Returns the single instances, services and jobs that mount it. */
+    public Stream<Resource<?, ?>> mounters(Resources resources) {
+        return Stream.concat(
+                users(resources).stream().filter(user -> user.spec().owner().isEmpty()), services(resources).stream());
     }
 
     /** Returns the volume's id. */
@@ -194,7 +226,14 @@ public record PlacedVolume(
                 .toList();
     }
 
-    /** Plans the volume's deletion. In a shared pool, its worker must delete the data first. */
+    /** Returns those of the {@link #snapshots} that are not in the trash. */
+    public List<VolumeSpec.VolumeSnapshot> liveSnapshots() {
+        return snapshots().stream()
+                .filter(snapshot -> snapshot.trash().isEmpty())
+                .toList();
+    }
+
+    /** Plans to erase the volume, past the trash. In a shared pool, its worker must delete the data first. */
     public void delete(TransactionBuilder builder) {
         if (isShared() && !location.node().isEmpty()) {
             builder.update(resource, spec().asDeleting());

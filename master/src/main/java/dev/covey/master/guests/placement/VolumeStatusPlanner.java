@@ -1,11 +1,13 @@
 package dev.covey.master.guests.placement;
 
+import dev.covey.master.platform.trash.TrashBin;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
@@ -206,7 +208,7 @@ public final class VolumeStatusPlanner {
         }
     }
 
-    /** Continues a volume of a restored cluster from a copy. Other copies with writes of their own become volumes. */
+    /** Continues a volume of a restored cluster from a copy. Other copies with writes of their own go to the trash. */
     public void use(PlacedVolume volume, NewestCopy.UseCopy verdict) {
         if (isPlanned(volume)) {
             return; // for another container that shares it
@@ -222,7 +224,7 @@ public final class VolumeStatusPlanner {
             builder.update(volume.resource(), spec);
         }
         List<String> kept = verdict.kept().stream()
-                .map(origin -> "'" + keep(volume, origin, "before-restore") + "'")
+                .map(origin -> "'" + keep(volume, origin, TrashSpec.TrashCause.CLUSTER_RESTORE) + "'")
                 .toList();
         write(volume.at(next));
         if (!same || !kept.isEmpty()) {
@@ -235,7 +237,7 @@ public final class VolumeStatusPlanner {
                                     .orElse(""),
                             kept.isEmpty()
                                     ? ""
-                                    : " Its other data is kept as volume %s.".formatted(String.join(" and ", kept)));
+                                    : " Its other data is in the trash, as %s.".formatted(String.join(" and ", kept)));
             event(volume, EventSpec.Severity.WARNING, "volume_restored", text);
         }
     }
@@ -247,7 +249,8 @@ public final class VolumeStatusPlanner {
                 PlacedVolume volume = PlacedVolume.of(resources, resource);
                 if (volume.spec().deleting() && isErased(volume)) {
                     builder.delete(resource);
-                } else if (isAbandoned(volume.spec())) {
+                } else if (isAbandoned(volume.spec())
+                        || (!volume.spec().deleting() && TrashedVolumes.isEmptied(resources, volume))) {
                     volume.delete(builder);
                 } else {
                     verifyAndWrite(volume);
@@ -302,8 +305,8 @@ public final class VolumeStatusPlanner {
     }
 
     /**
-     * Promotes the replica. The lost worker's copy has the newest writes and the snapshots, so it becomes a volume of
-     * its own instead of being overwritten.
+     * Promotes the replica. The lost worker's copy has the newest writes and the snapshots, so it goes to the trash
+     * instead of being overwritten.
      */
     private void promoteReplica(PlacedVolume volume, String node) {
         Optional<Instant> dataFrom = volume.replica(resources.view())
@@ -314,30 +317,39 @@ public final class VolumeStatusPlanner {
             return;
         }
         VolumeStatus.Location old = volume.location();
-        String name = keep(volume, new VolumeSpec.Origin(old.node(), "", old.copy()), "before-failover");
+        String name = keep(volume, new VolumeSpec.Origin(old.node(), "", old.copy()), TrashSpec.TrashCause.FAILOVER);
         write(
                 volume.at(old.failedOverTo(node, volume.replicaCopy())),
                 Optional.of(new VolumeStatus.Failover(context.time(), dataFrom.get())));
         String text =
-                "Volume '%s' continues from its replica of %s. Later writes are in volume '%s', on the lost worker."
+                "Volume '%s' continues from its replica of %s. Later writes are on the lost worker, in the trash as '%s'."
                         .formatted(volume.name(), dataFrom.get().truncatedTo(ChronoUnit.SECONDS), name);
         event(volume, EventSpec.Severity.WARNING, "volume_failover", text);
     }
 
-    /** Makes a volume of a copy that another one has superseded, and returns its name. */
-    private String keep(PlacedVolume volume, VolumeSpec.Origin copy, String suffix) {
+    /** Puts a copy that another one has superseded into the trash as a volume, and returns its name. */
+    private String keep(PlacedVolume volume, VolumeSpec.Origin copy, TrashSpec.TrashCause cause) {
+        String suffix = cause == TrashSpec.TrashCause.FAILOVER ? "before-failover" : "before-restore";
         String id = context.id("%s %s %s %s".formatted(suffix, volume.id(), copy.node(), copy.copy()));
         String name =
                 "%s-%s-%s".formatted(DisplayNames.prefix(volume.name(), 36), suffix, id.substring(id.length() - 8));
         VolumeSpec kept = VolumeSpec.of(volume.spec().bytes(), volume.spec().pool(), copy)
-                .withSnapshots(copy.copy().equals(volume.location().copy()) ? snapshots(volume, 0) : List.of());
-        builder.create(ResourceMeta.first(id, name, context.time()), volume.markIfUntrusted(resources, kept));
+                .withGrowth(volume.spec().growth())
+                .withSnapshots(snapshots(volume, 0).stream()
+                        .filter(_ -> copy.copy().equals(volume.location().copy()))
+                        .map(each -> new VolumeSpec.VolumeSnapshot(each.id(), each.name(), each.at(), each.bytes(), 0))
+                        .toList());
+        ResourceMeta meta = ResourceMeta.first(id, name, context.time());
+        var bin = new TrashBin(resources.view(), builder, meta, volume.resource(), cause, "");
+        TrashedVolumes.create(bin, meta, volume.markIfUntrusted(resources, kept));
+        bin.close();
         return name;
     }
 
     private static List<VolumeSpec.VolumeSnapshot> snapshots(PlacedVolume volume, int failovers) {
         return volume.snapshots().stream()
-                .map(each -> new VolumeSpec.VolumeSnapshot(each.id(), each.name(), each.at(), each.bytes(), failovers))
+                .map(each -> new VolumeSpec.VolumeSnapshot(
+                        each.id(), each.name(), each.at(), each.bytes(), failovers, each.trash()))
                 .toList();
     }
 
@@ -387,8 +399,10 @@ public final class VolumeStatusPlanner {
         }
         if (!volume.resource().status().equals(Optional.of(status))) {
             builder.status(volume.resource().key(), status);
-            warnOfNewProblem(volume, status, report);
-            replica.event(status).ifPresent(event -> context.event(builder, event));
+            if (!volume.spec().inTrash()) {
+                warnOfNewProblem(volume, status, report);
+                replica.event(status).ifPresent(event -> context.event(builder, event));
+            }
         }
     }
 

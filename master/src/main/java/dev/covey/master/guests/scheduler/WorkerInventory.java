@@ -65,7 +65,10 @@ public final class WorkerInventory {
         resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .filter(instance -> !instance.id().equals(ignored))
                 .forEach(this::take);
-        resources.list(GuestKinds.VOLUME).forEach(volume -> take(PlacedVolume.of(resources, volume)));
+        // The trash gives its space up when the disk needs it.
+        resources.list(GuestKinds.VOLUME).stream()
+                .filter(volume -> !volume.spec().inTrash())
+                .forEach(volume -> take(PlacedVolume.of(resources, volume)));
     }
 
     /** Returns a scheduler that starts from the current allocations. */

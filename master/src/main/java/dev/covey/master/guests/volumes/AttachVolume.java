@@ -1,5 +1,6 @@
 package dev.covey.master.guests.volumes;
 
+import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.instances.InstanceSettings;
 import dev.covey.master.guests.instances.MemberRequests;
 import dev.covey.master.guests.instances.VolumeAttachments;
@@ -9,11 +10,13 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandSequence;
 import dev.covey.model.Kind;
 import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.DiskBus;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
@@ -49,8 +52,34 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
 
     @Override
     public CommandPlan plan(CommandContext context) {
+        var changes = new CommandSequence(context);
+        var instance = context.resources().find(GuestKinds.WORKER_INSTANCE, request.instance());
+        String id = request.path()
+                .flatMap(instance.spec().options()::mountAt)
+                .filter(VolumeMount::automatic)
+                .map(automatic -> {
+                    String next = AutomaticMounts.succeed(changes, instance.id(), automatic, volume);
+                    changes.write(builder -> {
+                        builder.update(
+                                instance,
+                                instance.spec()
+                                        .mounting(instance.spec().options().volumes().stream()
+                                                .filter(mount -> !mount.equals(automatic))
+                                                .toList()));
+                        var old = changes.resources().require(GuestKinds.VOLUME, automatic.volume());
+                        builder.update(old, old.spec().attachedTo(""));
+                    });
+                    return next;
+                })
+                .orElse(volume);
+        CommandPlan plan = attach(changes.context(), id);
+        changes.add(plan.builder());
+        return CommandPlan.of(changes.transaction(), plan.subject(), plan.detail());
+    }
+
+    private CommandPlan attach(CommandContext context, String id) {
         Resources resources = context.resources();
-        PlacedVolume found = PlacedVolume.find(resources, volume);
+        PlacedVolume found = PlacedVolume.findLive(resources, id);
         var instance = resources.find(GuestKinds.WORKER_INSTANCE, request.instance());
         // A member of an elastic cluster may be a node, whose programs a volume could replace.
         instance.spec().owner().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));

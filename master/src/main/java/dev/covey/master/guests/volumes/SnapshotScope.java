@@ -74,7 +74,9 @@ final class SnapshotScope {
 
     private static List<PlacedVolume> ofVolume(
             Resources resources, VolumeAction action, PlacedVolume volume, String name) {
-        if (action == VolumeAction.ROLL_BACK || action == VolumeAction.DELETE_SNAPSHOT) {
+        if (action == VolumeAction.ROLL_BACK
+                || (action == VolumeAction.DELETE_SNAPSHOT
+                        && VolumeAction.find(volume, name).trash().isEmpty())) {
             String id = VolumeAction.find(volume, name).id();
             volume.users(resources).stream()
                     .filter(user -> SharingGroup.of(resources, user).volumes().stream()

@@ -1,5 +1,6 @@
 package dev.covey.master.guests.volumes;
 
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -35,7 +36,7 @@ record StartVolumeAction(String id, VolumeAction what, VolumeAction.Parameters a
 
         Resource<?, ?> subject = ofInstance
                 ? resources.find(GuestKinds.WORKER_INSTANCE, asked.instance().get())
-                : resources.find(GuestKinds.VOLUME, asked.volume());
+                : PlacedVolume.findLive(resources, asked.volume()).resource();
         var parameters = new VolumeAction.Parameters(
                 ofInstance ? "" : subject.id(),
                 asked.snapshot(),

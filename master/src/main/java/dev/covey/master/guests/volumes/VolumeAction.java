@@ -61,7 +61,7 @@ public enum VolumeAction {
         switch (this) {
             case SNAPSHOT -> {
                 FieldChecks.name("name", snapshot);
-                FieldChecks.maxCount("snapshots", volume.snapshots().size() + 1, VolumeSpec.MAX_SNAPSHOTS);
+                FieldChecks.maxCount("snapshots", volume.liveSnapshots().size() + 1, VolumeSpec.MAX_SNAPSHOTS);
                 FieldChecks.require(
                         volume.snapshots().stream()
                                 .noneMatch(each -> each.name().equals(snapshot)),
@@ -70,6 +70,12 @@ public enum VolumeAction {
             }
             case ROLL_BACK -> {
                 var _ = find(volume, snapshot);
+                if (volume.snapshots().size() - volume.liveSnapshots().size() >= VolumeSpec.MAX_SNAPSHOTS) {
+                    throw CommandPreconditions.conflict(
+                            "trash_full",
+                            "The trash has the data from before %d rollbacks of volume '%s', which is the limit. Empty some with 'covey trash empty'."
+                                    .formatted(VolumeSpec.MAX_SNAPSHOTS, volume.name()));
+                }
                 volume.users(resources).stream()
                         .filter(instance -> instance.status()
                                 .filter(status -> status.state() == InstanceStatus.State.STOPPED)

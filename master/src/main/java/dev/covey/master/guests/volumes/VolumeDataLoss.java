@@ -2,13 +2,10 @@ package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.placement.FailoverCheck;
 import dev.covey.master.guests.placement.PlacedVolume;
-import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.placement.VolumeDecision;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.master.platform.operations.StartOperation;
-import dev.covey.model.PluralForms;
-import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.guests.GuestKinds;
@@ -18,7 +15,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The changes that destroy the data of a volume or of a snapshot. */
@@ -28,48 +24,12 @@ public final class VolumeDataLoss {
             new DataLossRule(GuestKinds.VOLUME, VolumeDataLoss::ofVolume),
             new DataLossRule(CoreKinds.NODE, VolumeDataLoss::ofNode),
             new DataLossRule(VolumeDecision.PREFIX, VolumeDataLoss::ofDecision),
-            StartOperation.destroying(VolumeAction.ROLL_BACK.type(), VolumeDataLoss::ofRollback),
             StartOperation.destroying(
                     VolumeAction.DELETE_SNAPSHOT.type(),
                     (operation, _) ->
                             "Snapshot '%s' of %s is deleted.".formatted(snapshot(operation), subject(operation))));
 
     private VolumeDataLoss() {}
-
-    /** Rolling back one of several volumes is right for a system disk, and wrong for a database and its log. */
-    private static String ofRollback(OperationSpec operation, Resources resources) {
-        VolumeAction.Parameters asked = OperationParameters.of(operation, VolumeAction.Parameters.class);
-        String loss = "Everything that was written to %s since snapshot '%s' is discarded."
-                .formatted(subject(operation), snapshot(operation));
-        if (asked.instance().isPresent()) {
-            return resources
-                    .get(GuestKinds.WORKER_INSTANCE, asked.instance().get())
-                    .map(instance -> SharingGroup.of(resources, instance))
-                    .filter(group -> !group.isAlone())
-                    .map(group -> "%s That includes all volumes of %s, with which it shares data. The volumes are %s."
-                            .formatted(
-                                    loss,
-                                    quoted(group.beside(asked.instance().get()).stream()
-                                            .map(Resource::name)),
-                                    quoted(group.volumes().stream().map(PlacedVolume::name))))
-                    .orElse(loss);
-        }
-        String others = quoted(resources
-                .get(GuestKinds.VOLUME, asked.volume())
-                .flatMap(volume -> SharingGroup.around(resources, PlacedVolume.of(resources, volume)))
-                .stream()
-                .flatMap(group -> group.volumes().stream())
-                .filter(other -> !other.id().equals(asked.volume()))
-                .map(PlacedVolume::name));
-        return others.isEmpty()
-                ? loss
-                : "%s Its instance keeps the newer data of %s, which can corrupt a database that uses both."
-                        .formatted(loss, others);
-    }
-
-    private static String quoted(Stream<String> names) {
-        return names.sorted().map("'%s'"::formatted).collect(Collectors.joining(", "));
-    }
 
     private static String subject(OperationSpec operation) {
         boolean ofInstance = OperationParameters.of(operation, VolumeAction.Parameters.class)
@@ -129,21 +89,19 @@ public final class VolumeDataLoss {
                 .filter(volume -> !volume.spec().deleting())
                 .map(volume -> PlacedVolume.of(after, volume));
         if (next.isEmpty()) {
-            int snapshots = old.snapshots().size();
-            return Optional.of("Volume '%s' is deleted with its data%s.%s"
-                    .formatted(
-                            old.name(),
-                            snapshots == 0 ? "" : " and " + PluralForms.count(snapshots, "snapshot"),
-                            old.spec().origin().copy().isEmpty()
-                                    ? ""
-                                    : " So are the files that a container has left beside it in a failover."));
+            return Optional.of(
+                    "Volume '%s' is erased, because its copy or upload is unfinished.".formatted(old.name()));
         }
         String node = old.location().node();
         if (!old.isShared() && exists(before, node) && !exists(after, node)) {
             return Optional.of(replicatedAt(next.get(), after)
                     .map(at -> "Volume '%s' loses its snapshots, and all writes since its replica of %s."
                             .formatted(old.name(), at.truncatedTo(ChronoUnit.SECONDS)))
-                    .orElse("Volume '%s' is lost, because this worker has its only copy.".formatted(old.name())));
+                    .orElse("Volume '%s is lost, because this worker has its only copy."
+                            .formatted(old.spec()
+                                    .trashed()
+                                    .map(mark -> mark.name() + "' in the trash")
+                                    .orElse(old.name() + "'"))));
         }
         if (isHeldByLimit(old, before)
                 && !isHeldByLimit(next.get(), after)

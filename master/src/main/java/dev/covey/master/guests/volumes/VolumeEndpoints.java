@@ -46,6 +46,7 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
     /** A volume needs its image only until it has the content. */
     private static String awaitedImage(Resource<VolumeSpec, VolumeStatus> volume, Resources resources) {
         return PlacedVolume.of(resources, volume).location().provisioned()
+                        || volume.spec().inTrash()
                 ? ""
                 : volume.spec().origin().image();
     }
@@ -54,6 +55,7 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
     public static ResourceKind<VolumeSpec, VolumeStatus> declare() {
         return ResourceKind.of(GuestKinds.VOLUME, VolumeView.class, VolumeView::of)
                 .writtenBy(AccessLevel.OPERATOR)
+                .only(volume -> !volume.inTrash())
                 .refersTo(GuestKinds.POOL, VolumeSpec::pool)
                 .refersTo(GuestKinds.IMAGE, VolumeEndpoints::awaitedImage)
                 .settings(ResourceSettings.mapped(VolumeSettings.class, new VolumeMapping()))
@@ -61,9 +63,9 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                 .write(
                         new Verb(
                                 "delete",
-                                "Deletes a detached volume with its snapshots and its replica.",
-                                "deleted",
-                                "",
+                                "Moves a detached volume to the trash, with its snapshots and its replica.",
+                                "is in the trash",
+                                "Undo this with: covey trash restore volume/%s",
                                 false),
                         write -> new DeleteVolume(write.target()))
                 .write(

@@ -22,6 +22,7 @@ import dev.covey.wire.v1.VolumeRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Has a volume's worker take, restore or delete a snapshot, or update the replica. */
 public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobCommandRunner commands)
@@ -60,13 +61,15 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
                 .orElseGet(() -> PlacedVolume.find(resources, asked.volume()));
         String name = asked.snapshot();
         String id = "s" + context.operation().substring(0, 8);
-        if (volume.hasSnapshot(id)) {
+        if (action == VolumeAction.ROLL_BACK) {
+            id += "r" + context.spec().attempt(); // another attempt replaces other data
+        } else if (volume.hasSnapshot(id)) {
             return "snapshot " + name;
         }
-        if (context.isResumed() && action == VolumeAction.ROLL_BACK) {
+        if (action == VolumeAction.ROLL_BACK && volume.hasSnapshot(id)) {
             // A rollback that is repeated later could discard new writes.
             awaitRollback(() -> broker.resume(context, STEP, volume.location().node(), 0));
-            return "snapshot " + name;
+            return rolledBack(context, volume, name);
         }
         if (context.isResumed()
                 && action == VolumeAction.DELETE_SNAPSHOT
@@ -84,8 +87,18 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
                 commands.run(context, "record", new RecordSnapshot(volumes, id, Optional.of(name)));
             }
             case ROLL_BACK -> {
-                request.setRollBack(VolumeAction.find(volumes.getFirst(), name).id());
-                awaitRollback(() -> start(context, volume, request));
+                context.log("Rolling back %s. The present data goes to the trash."
+                        .formatted(volumes.stream().map(PlacedVolume::name).collect(Collectors.joining(", "))));
+                String target = VolumeAction.find(volumes.getFirst(), name).id();
+                broker.start(
+                                context,
+                                "keep",
+                                volume.location().node(),
+                                NodeRequest.newBuilder().setVolume(request.setTakeSnapshot(id)))
+                        .awaitEnd();
+                commands.run(context, "keep", RollbackTrash.keep(volumes, id, asked));
+                awaitRollback(() -> start(context, volume, request.setRollBack(target)));
+                return rolledBack(context, volume, name);
             }
             case DELETE_SNAPSHOT -> {
                 String old = VolumeAction.find(volumes.getFirst(), name).id();
@@ -96,6 +109,15 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
             case REPLICATE -> start(context, volume, request.setReplicate(true)).awaitEnd();
         }
         return name.isEmpty() ? "volume " + volume.name() : "snapshot " + name;
+    }
+
+    /** A rollback to what an earlier one has replaced is the restore of that entry. */
+    private String rolledBack(JobContext context, PlacedVolume volume, String name) throws InterruptedException {
+        Optional<String> restored = VolumeAction.find(volume, name).trash();
+        if (restored.isPresent()) {
+            commands.run(context, "restored", RollbackTrash.close(restored.get()));
+        }
+        return "snapshot " + name;
     }
 
     private static void awaitRollback(Attach request) throws InterruptedException {
@@ -109,7 +131,7 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
             throw new ProblemException(new Problem.Failed(
                     "outcome_unknown",
                     "Its worker restarted or does not answer. If it had begun the rollback,"
-                            + " it finishes it, and the newer data is gone."));
+                            + " it finishes it, and the newer data is in the trash."));
         }
     }
 

@@ -112,7 +112,7 @@ public record VolumeView(
                 Optional.of(others).filter(names -> !names.isEmpty()),
                 spec.holdsData(),
                 spec.replication().map(replication -> replication(volume, replication, context)),
-                volume.snapshots().stream()
+                volume.liveSnapshots().stream()
                         .map(each -> new SnapshotView(each.name(), each.at(), each.bytes()))
                         .toList(),
                 new VolumeStateView(

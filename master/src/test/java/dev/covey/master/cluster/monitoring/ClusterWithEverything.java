@@ -109,21 +109,7 @@ final class ClusterWithEverything {
         var replication = Optional.of(new VolumeSpec.Replication("edge", 15));
         var location = new VolumeStatus.Location(NODE, "copy", true, false, "", 0, 0, 1);
         var replica = Optional.of(new VolumeStatus.Replica("edge", Optional.of(now)));
-        seed.change(
-                        GuestKinds.VOLUME,
-                        volume,
-                        old -> new VolumeSpec(
-                                old.bytes(),
-                                old.pool(),
-                                old.origin(),
-                                "",
-                                true,
-                                replication,
-                                List.of(),
-                                "",
-                                false,
-                                Optional.empty(),
-                                Optional.empty()))
+        seed.change(GuestKinds.VOLUME, volume, old -> old.withHoldsData(true).withReplication(replication))
                 .status(
                         GuestKinds.VOLUME,
                         volume,

@@ -146,7 +146,7 @@ final class ProjectFixture implements AutoCloseable {
         Map<String, String> images = new TreeMap<>(order.images());
         order.pulls().forEach((service, pull) -> images.put(service, pulled(pull.name())));
         List<ProjectTarget> begun = new ArrayList<>();
-        commit(order.id(), changes -> begun.add(order.begin(changes, operation.id(), images, api.images, seals)));
+        commit(order.id(), changes -> begun.add(order.begin(changes, operation.id(), images, seals)));
         ProjectTarget target = begun.getLast();
         var steps = new DeploySteps(target, seals);
         written.clear();
@@ -166,16 +166,12 @@ final class ProjectFixture implements AutoCloseable {
                         new OperationStatus(OperationStatus.State.SUCCEEDED, 1, List.of(), List.of(), ""));
     }
 
-    /** Takes the steps that delete a project and keep its volumes. */
-    void delete(String name) {
+    /** Takes the step that moves a project to the trash. */
+    void delete(String name, boolean volumes) {
         String id = resources().find(ElasticKinds.PROJECT, name).id();
-        var nothing = new ProjectDefinition(List.of(), List.of());
         commit(
                 id,
-                new DeploySteps(
-                                new ProjectTarget(id, name, nothing, Map.of(), Optional.empty(), Optional.empty()),
-                                seals)::cleanUp);
-        commit(id, changes -> ProjectDeleteJob.deleteRest(changes, new ProjectDeleteJob.Parameters(name, id, false)));
+                changes -> changes.add(ProjectDeleteJob.trashing(new ProjectDeleteJob.Parameters(name, id, volumes))));
     }
 
     private void commit(String project, Consumer<ChangeSequence> work) {

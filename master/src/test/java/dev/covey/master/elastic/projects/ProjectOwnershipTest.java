@@ -63,7 +63,7 @@ final class ProjectOwnershipTest {
         cluster.deploy("shop", "services: {web: {image: nginx}}");
         cluster.deploy("shop", "services: {web: {image: nginx}, db: {image: mysql}}");
         ProjectSpec project = cluster.project("shop");
-        cluster.delete("shop");
+        cluster.delete("shop", false);
 
         assertThat(project.owns(network)).isFalse();
         assertThat(project.owns(service)).isFalse();
@@ -133,7 +133,7 @@ final class ProjectOwnershipTest {
         String volume = cluster.resources().find(GuestKinds.VOLUME, "shop-data").id();
         cluster.write("PATCH volumes/shop-data {'name': 'shop-data-2'}");
         cluster.write("POST volumes {'name': 'shop-data', 'bytes': 1073741824}");
-        cluster.delete("shop");
+        cluster.delete("shop", false);
 
         cluster.deploy("shop", yaml);
 

@@ -31,22 +31,28 @@ public record ProjectRequests(String operation, String project, BlobStore blobs,
         return new StartProjectDeploy(
                 operation,
                 context -> StartProjectDeploy.deploying(project, ProjectFixture.SOURCE, definition, context),
-                blobs,
+                true,
                 seals);
     }
 
     /** Deploys a kept version again, by default the one before the current version. */
     public Command rollBack(Optional<Integer> version) {
         return new StartProjectDeploy(
-                operation, context -> StartProjectDeploy.repeating(project, version, context, seals), blobs, seals);
+                operation, context -> StartProjectDeploy.repeating(project, version, context, seals), true, seals);
     }
 
     public Command delete(boolean volumes) {
         return start(ProjectDeleteJob.TYPE, context -> {
             var found = context.resources().find(ElasticKinds.PROJECT, project);
-            ProjectOperations.requireConfirmed(
-                    context, ProjectDeleteJob.losses(context.resources(), found.spec(), volumes));
-            return new ProjectDeleteJob.Parameters(project, found.id(), volumes);
+            var asked = new ProjectDeleteJob.Parameters(project, found.id(), volumes);
+            context.dataLoss()
+                    .check(
+                            context.resources(),
+                            ProjectDeleteJob.trashing(asked)
+                                    .plan(context)
+                                    .builder()
+                                    .changes());
+            return asked;
         });
     }
 

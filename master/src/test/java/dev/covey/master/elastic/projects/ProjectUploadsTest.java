@@ -130,7 +130,7 @@ final class ProjectUploadsTest {
             succeeded(put("shop", folder, folder, folder));
             succeeded(cluster.root.post(ApiEndpoint.SELF + "/projects/shop/uploads", Json.text(request)));
             if (folder.endsWith("deletion")) {
-                cluster.delete("shop");
+                cluster.delete("shop", false);
             }
 
             var seeded =

@@ -2,6 +2,7 @@ package dev.covey.master.guests.migration;
 
 import dev.covey.master.cluster.membership.NodeMapping;
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.instances.AutomaticVolumeController;
 import dev.covey.master.guests.instances.ProtectionController;
 import dev.covey.master.guests.instances.status.InstancesController;
 import dev.covey.master.guests.instances.status.ObservedInstance;
@@ -56,6 +57,7 @@ abstract class PlacementFixture {
     final EngineFixture engine = new EngineFixture(
             new InstancesController(new Heartbeats(), new MigrationArbiter()),
             new DrainMigrationController(),
+            new AutomaticVolumeController(),
             new ProtectionController(),
             new VolumeContactController(new Heartbeats()));
 
@@ -133,7 +135,8 @@ abstract class PlacementFixture {
                 List.of(),
                 false,
                 false,
-                List.of());
+                List.of(),
+                "");
         engine.seed.create(
                 "root",
                 VolumeSpec.of(GIBIBYTE, pool, new VolumeSpec.Origin("a", "", ""))

@@ -92,7 +92,7 @@ final class ProtectionControllerTest extends PlacementFixture {
                         .spec()
                         .options()
                         .volumes())
-                .containsExactly(new VolumeMount(volume.id(), "/db/data"));
+                .containsExactly(VolumeMount.automatic(volume.id(), "/db/data"));
         put(
                 ObservedVolume.PREFIX + volume.id(),
                 new ObservedVolume(
@@ -110,6 +110,7 @@ final class ProtectionControllerTest extends PlacementFixture {
                 ObservedInstance.row("vm"),
                 new ObservedInstance("a", ReportedState.ACTIVE, "")
                         .withDeclaredPaths(declared)
+                        .withDeclaredBytes(Optional.of(1L))
                         .withApplied(Optional.of(new InstanceStatus.Applied(generation, afterRestart, List.of()))));
     }
 }

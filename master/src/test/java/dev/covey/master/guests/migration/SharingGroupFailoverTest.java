@@ -82,7 +82,8 @@ final class SharingGroupFailoverTest extends PlacementFixture {
                 List.of(),
                 false,
                 false,
-                List.of());
+                List.of(),
+                "");
         return new WorkerInstanceSpec(
                 "web",
                 "",

@@ -4,6 +4,7 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param serial by which a virtual machine knows the disk, if that is not the volume's name
  * @param readOnly whether a container can only read it
  * @param bus of a virtual machine's disk, if that is not the machine's usual one
+ * @param automatic whether Covey keeps it at a {@code VOLUME} of the image, although no setting names it
  */
 @OmitsAbsentFields
 public record VolumeMount(
@@ -21,7 +23,8 @@ public record VolumeMount(
         String path,
         String serial,
         @Setting(byDefault = "false") boolean readOnly,
-        Optional<DiskBus> bus) {
+        Optional<DiskBus> bus,
+        @SinceLevel(3) @Setting(byDefault = "false") boolean automatic) {
 
     /** The path of a virtual machine's root disk. */
     public static final String ROOT = "/";
@@ -42,6 +45,21 @@ public record VolumeMount(
     /** Returns whether files or memory can be mounted at this path of a container. */
     public static boolean isInContainer(String path) {
         return path.length() > 1 && isPlain(path) && !(path + "/").matches("/(proc|sys)/.*|/dev/");
+    }
+
+    /** Creates a mount that a user has asked for. */
+    public VolumeMount(String volume, String path, String serial, boolean readOnly, Optional<DiskBus> bus) {
+        this(volume, path, serial, readOnly, bus, false);
+    }
+
+    /** Returns the mount of a volume that Covey keeps at a {@code VOLUME}. */
+    public static VolumeMount automatic(String volume, String path) {
+        return new VolumeMount(volume, path, "", false, Optional.empty(), true);
+    }
+
+    /** Returns whether a path is this directory, or is below it. */
+    public static boolean isWithin(String path, String directory) {
+        return (path + "/").startsWith(directory + "/");
     }
 
     /** Creates a mount whose disk is known by the volume's name. */

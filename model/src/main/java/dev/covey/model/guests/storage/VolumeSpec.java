@@ -21,6 +21,8 @@ import java.util.Optional;
  * @param deleting whether a worker is deleting it from its shared pool
  * @param untrusted present if a virtual machine or a disk image has written it, until it is attached to a container
  * @param growth absent if its size is simply that of its disk
+ * @param declaredBy present if Covey has created it for a {@code VOLUME} of a service's image
+ * @param trashed present while it is in the trash
  */
 @Copyable
 @OmitsAbsentFields
@@ -35,7 +37,9 @@ public record VolumeSpec(
         String filling,
         boolean deleting,
         Optional<Boolean> untrusted,
-        @SinceLevel(3) Optional<VolumeGrowth> growth)
+        @SinceLevel(3) Optional<VolumeGrowth> growth,
+        @SinceLevel(3) Optional<DeclaredBy> declaredBy,
+        Optional<Trashed> trashed)
         implements ResourceSpec, VolumeSpecBuilder.With {
 
     /** The unit of volume sizes: 4 MiB, the default extent of LVM. */
@@ -50,7 +54,7 @@ public record VolumeSpec(
     /** Stands for the operation that fills a volume while a client uploads to it. That has no time limit. */
     public static final String UPLOAD = "upload";
 
-    /** How many snapshots a volume may have. */
+    /** How many snapshots a volume may have. The trash may have as many more. */
     public static final int MAX_SNAPSHOTS = 32;
 
     /**
@@ -122,14 +126,39 @@ public record VolumeSpec(
      *
      * @param bytes the volume's size at that time
      * @param failovers the volume's count at that time; snapshots do not survive a failover
+     * @param trash id of the entry of the trash, if it has the data that a rollback has replaced
      */
-    public record VolumeSnapshot(String id, String name, Instant at, long bytes, int failovers) {}
+    @OmitsAbsentFields
+    public record VolumeSnapshot(
+            String id, String name, Instant at, long bytes, int failovers, Optional<String> trash) {
+        /** Creates a snapshot that a user has taken. */
+        public VolumeSnapshot(String id, String name, Instant at, long bytes, int failovers) {
+            this(id, name, at, bytes, failovers, Optional.empty());
+        }
+    }
+
+    /**
+     * The place of a volume in a service. A service that is put back into its project has another id, but the same
+     * owner.
+     *
+     * @param owner identifies the service
+     * @param path the {@code VOLUME} of its image
+     */
+    public record DeclaredBy(String owner, String path) {}
+
+    /**
+     * Marks a volume that is in the trash. It is deleted once its entry is gone.
+     *
+     * @param entry the id of that entry
+     * @param name the name that it had, which is free now
+     */
+    public record Trashed(String entry, String name) {}
 
     public VolumeSpec {
         FieldChecks.range("bytes", bytes, 1, MAX_BYTES);
         bytes = Math.ceilDiv(bytes, ALIGNMENT) * ALIGNMENT;
         snapshots = List.copyOf(snapshots);
-        FieldChecks.maxCount("snapshots", snapshots.size(), MAX_SNAPSHOTS);
+        FieldChecks.maxCount("snapshots", snapshots.size(), 2 * MAX_SNAPSHOTS);
     }
 
     /** Returns a new, detached volume. */
@@ -145,6 +174,8 @@ public record VolumeSpec(
                 List.of(),
                 "",
                 false,
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -188,5 +219,10 @@ public record VolumeSpec(
     /** Returns a detached copy that is marked for deletion. */
     public VolumeSpec asDeleting() {
         return with().instance("").deleting(true).build();
+    }
+
+    @Override
+    public boolean inTrash() {
+        return trashed.isPresent();
     }
 }

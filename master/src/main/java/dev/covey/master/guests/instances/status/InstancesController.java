@@ -33,6 +33,7 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -99,6 +100,7 @@ public final class InstancesController implements Controller {
                 ObservedStack.PREFIX,
                 Key.specPrefix(GuestKinds.VOLUME),
                 Key.specPrefix(GuestKinds.POOL),
+                Key.specPrefix(CoreKinds.TRASH),
                 ObservedVolume.PREFIX,
                 ObservedVolume.REPLICA_PREFIX,
                 ObservedCopies.PREFIX,
@@ -114,6 +116,7 @@ public final class InstancesController implements Controller {
                 ControllerOutput.status(GuestKinds.INSTANCE),
                 ControllerOutput.update(GuestKinds.INSTANCE),
                 ControllerOutput.rows(Key.specPrefix(GuestKinds.VOLUME)),
+                ControllerOutput.creation(CoreKinds.TRASH),
                 ControllerOutput.rows(VolumeDecision.PREFIX),
                 ControllerOutput.rows(OwnDiskSearch.CHOICE_PREFIX),
                 ControllerOutput.rows(InstanceMigration.PREFIX));
@@ -122,6 +125,14 @@ public final class InstancesController implements Controller {
     @Override
     public Collection<String> keys(Resources resources) {
         return List.of(ALL);
+    }
+
+    /** Of the trash, only an emptied entry matters, whose volumes are then erased. */
+    @Override
+    public Collection<String> touched(RowChange change, Resources resources) {
+        boolean idle = change.key().startsWith(Key.specPrefix(CoreKinds.TRASH))
+                && resources.exists(CoreKinds.TRASH, change.id());
+        return idle ? List.of() : List.of(EVERY_KEY);
     }
 
     @Override

@@ -21,6 +21,8 @@ import java.util.Optional;
  * @param healthy whether a member passes its health command, or runs if it has neither that nor a port
  * @param version the version of its stateful cluster that it was last seen running
  * @param declaredPaths the {@code VOLUME}s of its image that are on its own disk
+ * @param imageVolumes all {@code VOLUME}s of its image
+ * @param declaredBytes the size of the data at {@code declaredPaths}; absent while its worker cannot move that data
  */
 @Copyable
 @StoredAt(ObservedInstance.PREFIX)
@@ -33,7 +35,9 @@ public record ObservedInstance(
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceExit> exit,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> healthy,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> version,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> declaredPaths)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> declaredPaths,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> imageVolumes,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> declaredBytes)
         implements ObservedInstanceBuilder.With {
     /** Creates the report of an instance that is no member of an elastic cluster. */
     public ObservedInstance(
@@ -43,7 +47,18 @@ public record ObservedInstance(
             Optional<InstanceStatus.Applied> applied,
             Optional<Long> migration,
             Optional<InstanceExit> exit) {
-        this(node, state, why, applied, migration, exit, Optional.empty(), Optional.empty(), List.of());
+        this(
+                node,
+                state,
+                why,
+                applied,
+                migration,
+                exit,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
     }
 
     /** Creates a report of the state alone. */
@@ -57,6 +72,13 @@ public record ObservedInstance(
     /** Whether it failed without ever running on this worker, so that it has no data there. */
     public boolean neverStarted() {
         return state == ReportedState.UNSTARTABLE;
+    }
+
+    /**
+     * Returns the {@code VOLUME}s whose data is not in volumes yet. A container that has never run has no such data.
+     */
+    public List<String> unmovedPaths() {
+        return declaredBytes.equals(Optional.of(0L)) ? List.of() : declaredPaths;
     }
 
     /** The key of an instance's row. */

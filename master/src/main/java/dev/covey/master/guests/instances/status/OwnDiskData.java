@@ -11,8 +11,8 @@ import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
 /**
- * Says which data of an instance exists only on its own disk, which no failover takes along. A container with volumes
- * keeps its data in those and in its image's {@code VOLUME}s, as under Docker.
+ * Says which data of an instance exists only on its own disk, which no failover takes along. A service's root is
+ * scratch. A single container with volumes keeps its data in those and in its image's {@code VOLUME}s, as under Docker.
  */
 public record OwnDiskData(Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance) {
 
@@ -29,7 +29,9 @@ public record OwnDiskData(Resources resources, Resource<WorkerInstanceSpec, Inst
         boolean unmounted = report.flatMap(ObservedInstance::applied)
                 .filter(applied -> applied.afterRestart().contains("volumes"))
                 .isPresent();
-        if (options.volumes().isEmpty() || options.machine().isPresent() || unmounted) {
+        if ((options.volumes().isEmpty() && instance.spec().owner().isEmpty())
+                || options.machine().isPresent()
+                || unmounted) {
             return Optional.of("its own disk");
         }
         return report.map(ObservedInstance::declaredPaths)

@@ -1,19 +1,11 @@
 package dev.covey.master.elastic.projects;
 
-import dev.covey.master.guests.images.ImageConfiguration;
-import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.Resource;
 import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.elastic.ProjectDefinition.FileDefinition;
 import dev.covey.model.elastic.ProjectDefinition.MountDefinition;
 import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
 import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
-import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.blob.BlobStore;
-import dev.covey.runtime.resource.Resources;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,20 +13,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Completes a project's definition with what depends on its images and on the volumes that services share. */
-record ProjectImages(Resources resources, BlobStore blobs) {
-
-    /** The keys of the volumes that stand in for an image's VOLUME begin with this. */
+/**
+ * Completes a project's definition with what follows from its earlier version and from the volumes that services share.
+ */
+final class ProjectDefinitions {
+    /**
+     * The key of the volume at an image's VOLUME is this, the service's name and the path. Release 0.2.0 put such keys
+     * into definitions.
+     */
     static final String DECLARED_VOLUME = "image:";
 
-    /**
-     * Returns a definition in which all data of a protected service is in volumes. A volume that has once taken the
-     * place of a VOLUME stays, because it has the data.
-     *
-     * @param images the id of each service's image, by the service's name
-     */
-    ProjectDefinition complete(
-            ProjectDefinition asked, Map<String, String> images, Optional<ProjectDefinition> previous) {
+    private ProjectDefinitions() {}
+
+    /** Returns a definition in which all who share a volume with a protected service are protected too. */
+    static ProjectDefinition complete(ProjectDefinition asked, Optional<ProjectDefinition> previous) {
         Map<String, VolumeDefinition> volumes = new LinkedHashMap<>();
         asked.volumes().forEach(volume -> volumes.put(volume.key(), volume));
         List<ServiceDefinition> services = new ArrayList<>();
@@ -47,18 +39,13 @@ record ProjectImages(Resources resources, BlobStore blobs) {
                     .flatMap(old -> old.volumes().stream())
                     .filter(mount -> mount.volume().startsWith(DECLARED_VOLUME))
                     .map(MountDefinition::path);
-            Stream<String> declared =
-                    protects ? declaredPaths(images.getOrDefault(service.name(), "")).stream() : Stream.empty();
+
             List<MountDefinition> mounts = new ArrayList<>(service.volumes());
-            Stream.concat(kept, declared)
-                    .distinct()
-                    .sorted()
-                    .filter(path -> !isCovered(service, path))
-                    .forEach(path -> {
-                        String key = DECLARED_VOLUME + service.name() + path;
-                        volumes.putIfAbsent(key, new VolumeDefinition(key, "", false, "", Json.object()));
-                        mounts.add(new MountDefinition(key, path, false));
-                    });
+            kept.filter(path -> !isCovered(service, path)).forEach(path -> {
+                String key = DECLARED_VOLUME + service.name() + path;
+                volumes.putIfAbsent(key, new VolumeDefinition(key, "", false, "", Json.object()));
+                mounts.add(new MountDefinition(key, path, false));
+            });
             services.add(service.withVolumes(mounts)
                     .withSettings(protects ? service.settings().deepCopy().put("protect", true) : service.settings()));
         }
@@ -96,24 +83,5 @@ record ProjectImages(Resources resources, BlobStore blobs) {
                     .forEach(found::add);
         }
         return found;
-    }
-
-    /** Returns the VOLUMEs of the image with this id. Throws a conflict if this master cannot read them. */
-    List<String> declaredPaths(String image) {
-        Optional<ImageSpec> spec = resources
-                .get(GuestKinds.IMAGE, image)
-                .map(Resource::spec)
-                .filter(found -> found.declares().volumes());
-        try {
-            return spec.isEmpty()
-                    ? List.of()
-                    : ImageConfiguration.volumePaths(
-                            blobs.find(spec.get().digest()).orElseThrow(() -> new IOException("it is missing")));
-        } catch (IOException e) {
-            throw CommandPreconditions.conflict(
-                    "image_unreadable",
-                    "The active master cannot read the configuration of an image: %s. Try again."
-                            .formatted(e.getMessage()));
-        }
     }
 }
