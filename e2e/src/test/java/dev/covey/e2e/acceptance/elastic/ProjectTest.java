@@ -30,10 +30,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class ProjectTest {
 
     private static final Duration BOUND = Duration.ofMinutes(5);
-    private static final String BIN = "/usr/lib/postgresql/15/bin";
+    static final String BIN = "/usr/lib/postgresql/15/bin";
 
     /** Like the official image, it declares its data directory as a VOLUME, and takes its time to stop. */
-    private static final String IMAGES = """
+    static final String IMAGES = """
             set -e; cd /root/postgres; mkdir -p db
             cat >app/start.sh <<'END'
             as='setpriv --reuid postgres --regid postgres --clear-groups'
@@ -227,22 +227,12 @@ final class ProjectTest {
 
     @Test
     @Order(5)
-    void aDeployAsksBeforeItEndangersTheDataInAVolumeOfTheImage() {
-        assertThat(shell("grep -v data:/db compose.yaml >bare.yaml && covey project deploy -f bare.yaml"))
-                .contains("Service 'postgres' continues at /db", "--yes")
-                .endsWith("exit 2\n");
-        String deploy = """
-                echo 'services: {%s: {build: proxy, stop_signal: SIGKILL, ports: ["127.0.0.1:%d:443"]}}' >side.yaml
-                covey project deploy -f side.yaml -p side""";
-        assertThat(shell(deploy.formatted("old", 8081))).endsWith("exit 0\n");
-        assertThat(shell(deploy.formatted("new", 8082)))
-                .contains("VOLUME /state is deleted")
-                .doesNotContain("even if the deploy fails")
-                .endsWith("exit 2\n");
-        assertThat(shell(deploy.formatted("new", 8081)))
-                .contains("VOLUME /state is deleted", "even if the deploy fails")
-                .endsWith("exit 2\n");
-        assertThat(shell("covey project delete side --yes")).endsWith("exit 0\n");
+    void aVolumeThatTheFileDropsStaysAtTheImagesVolume() {
+        assertThat(
+                        shell(
+                                "grep -v data:/db compose.yaml >bare.yaml && covey project deploy -f bare.yaml --take-over --plan"))
+                .contains("'shop-postgres' is unchanged")
+                .endsWith("exit 0\n");
     }
 
     @Test
@@ -255,7 +245,7 @@ final class ProjectTest {
                 END
                 covey project deploy""";
         assertThat(shell(other.formatted("postgres", "data")))
-                .contains("was last deployed from", "--yes")
+                .contains("was last deployed from", "--take-over")
                 .endsWith("exit 2\n");
         assertThat(shell(other.formatted("api-db", "api-data") + " -p lab")).endsWith("exit 0\n");
         assertThat(shell("covey instance exec lab-api-db-1 -- psql -h /tmp -U postgres -c 'CREATE TABLE mine ()'"))
@@ -408,8 +398,12 @@ final class ProjectTest {
         return shell(master, commands);
     }
 
-    /** Runs commands in the project's directory, and returns their output followed by the exit code. */
     private String shell(LabHost host, String commands) {
+        return shell(machines, host, commands);
+    }
+
+    /** Runs commands in the project's directory, and returns their output followed by the exit code. */
+    static String shell(TestMachines machines, LabHost host, String commands) {
         String output = host.run(
                 BOUND,
                 "cd /root/shop; covey() { %s; }; { %s\n} 2>&1 && echo exit 0 || echo exit $?"

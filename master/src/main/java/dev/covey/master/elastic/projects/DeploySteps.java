@@ -147,7 +147,10 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
         domains.forEach(domain -> changes.add(changes.context().newTransaction().delete(domain)));
     }
 
-    /** A domain that moves within the project keeps its certificate. */
+    /**
+     * A domain that moves within the project keeps its certificate. One that was added by hand becomes the project's
+     * only when the deploy has succeeded, so that a rollback leaves it.
+     */
     private void serve(ChangeSequence changes, String service, DomainDefinition domain) {
         Class<DomainEndpoints.AddDomainRequest> type = DomainEndpoints.AddDomainRequest.class;
         var request =
@@ -159,6 +162,10 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
         String id = existing.map(Resource::id).orElseGet(changes.context().ids()::id);
         if (existing.isEmpty()) {
             changes.add(DomainEndpoints.adding(service, request, id, seals));
+            changes.updateProject(
+                    target.id(),
+                    project -> project.withDomains(Stream.concat(project.domains().stream(), Stream.of(id))
+                            .toList()));
         } else {
             if (!existing.get().spec().cluster().equals(service)) {
                 changes.add(changes.context()
@@ -175,10 +182,6 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
             }
             changes.add(DomainEndpoints.replacing(id, request, seals));
         }
-        changes.updateProject(
-                target.id(),
-                project -> project.withDomains(
-                        Stream.concat(project.domains().stream(), Stream.of(id)).toList()));
     }
 
     /** Returns the names of the services and jobs that the project has and its definition has not. */
@@ -216,8 +219,11 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
                     .withSecrets(project.secrets().stream()
                             .filter(id -> resources.exists(GuestKinds.SECRET, id))
                             .toList())
-                    .withDomains(project.domains().stream()
-                            .filter(id -> resources.exists(ElasticKinds.DOMAIN, id))
+                    .withDomains(Stream.concat(
+                                    project.domains().stream().filter(id -> resources.exists(ElasticKinds.DOMAIN, id)),
+                                    named.stream()
+                                            .flatMap(name -> resources.named(ElasticKinds.DOMAIN, name).stream())
+                                            .map(Resource::id))
                             .toList());
         });
     }

@@ -6,12 +6,14 @@ import static dev.covey.master.elastic.projects.ProjectFixture.send;
 import static dev.covey.master.elastic.projects.ProjectFixture.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.wiring.TestApiClient.Answer;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.util.List;
 import java.util.Map;
@@ -71,15 +73,17 @@ final class ProjectOwnershipTest {
     }
 
     @Test
-    void aDeployFromAnotherSourceNeedsOneConfirmation() {
+    void aDeployFromAnotherSourceNeedsItsOwnConsentOnce() {
         String yaml = DATABASE.formatted("db", "data", "{}");
         cluster.deploy("shop", yaml);
 
-        Answer refused = send(cluster.root, "shop:deploy", definition(yaml), "other:/shop");
+        Answer refused = send(cluster.root, "shop:deploy?destroyData=true", definition(yaml), "other:/shop");
 
         assertThat(refused.status()).isEqualTo(409);
-        assertThat(refused.text()).contains("was last deployed from " + SOURCE);
-        cluster.carryOut(send(cluster.root, "shop:deploy?destroyData=true", definition(yaml), "other:/shop"));
+        assertThat(refused.text()).contains("takes_over", "was last deployed from " + SOURCE);
+        cluster.carryOut(cluster.root.post(
+                ApiEndpoint.SELF + "/projects/shop:deploy",
+                Json.text(Map.of("definition", definition(yaml), "source", "other:/shop", "takeOver", true))));
         cluster.carryOut(send(cluster.root, "shop:deploy", definition(yaml), "other:/shop"));
     }
 

@@ -74,7 +74,8 @@ final class ResellersTest {
 
     @Test
     void everyEndpointIsRefusedUnlessItIsListedHere() {
-        String open = "GET ~/(watch|time|(plans|routes)(/x)?)|.* ~/users(:bulk|:csv|/x.*)?|.* /v1/session.*";
+        String open =
+                "GET ~/(watch|time|(plans|routes|trash)(/x)?)|POST ~/trash/x:restore|.* ~/users(:bulk|:csv|/x.*)?|.* /v1/session.*";
         new ResourceSeeder(fixture.store)
                 .create(
                         "x",
