@@ -47,6 +47,7 @@ import dev.covey.agent.guests.volumes.RootDiskExporter;
 import dev.covey.agent.guests.volumes.ShutdownNotices;
 import dev.covey.agent.guests.volumes.VolumeReconciler;
 import dev.covey.agent.guests.volumes.VolumeReplicator;
+import dev.covey.agent.guests.volumes.VolumeSpaceMonitor;
 import dev.covey.agent.guests.volumes.VolumeTasks;
 import dev.covey.agent.guests.watchdog.ProcessWatchdog;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
@@ -288,7 +289,9 @@ public final class GuestComponent implements AgentProduct {
                 new UnassignedGrace(connected),
                 context.tasks()::executeHeavy);
         StepLoop pools = loop("pools", new PoolMonitor(desired, engines.volumes(), report));
+        StepLoop space = loop("volume-space", new VolumeSpaceMonitor(desired, engines.volumes()));
         volumes.onChange(() -> {
+            space.wake();
             pools.wake();
             wake();
         });
@@ -298,7 +301,13 @@ public final class GuestComponent implements AgentProduct {
         restarts.onRequested(this::wake);
         context.images().onSettled(this::wake);
         reconcilers.forEach(StepLoop::start);
-        Stream.of(filter, loop("gauge", sampler), loop("disks", disks), pools, loop("instance-logs", engines.logs()))
+        Stream.of(
+                        filter,
+                        loop("gauge", sampler),
+                        loop("disks", disks),
+                        pools,
+                        space,
+                        loop("instance-logs", engines.logs()))
                 .forEach(StepLoop::start);
     }
 

@@ -5,15 +5,11 @@ import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
-import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.PoolItem;
-import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +29,7 @@ public record PoolMonitor(DesiredState desired, VolumeStore store, StatusReporte
                         .map(item -> item.getVolume().getPool())
                         .distinct()
                         .toList();
-        Map<PoolItem, DiskSpace> spaces = store.poolSpace();
+        Map<PoolItem, DiskSpace> spaces = store.space().pools();
         spaces.keySet().retainAll(pools);
         for (PoolItem pool : pools) {
             try {
@@ -48,7 +44,6 @@ public record PoolMonitor(DesiredState desired, VolumeStore store, StatusReporte
                 spaces.remove(pool);
             }
         }
-        measureCopies();
         // The default pool is in the data directory, which the host's monitor watches.
         report.warnings(
                 "pools",
@@ -61,23 +56,5 @@ public record PoolMonitor(DesiredState desired, VolumeStore store, StatusReporte
                         .sorted()
                         .toList());
         return INTERVAL;
-    }
-
-    private void measureCopies() {
-        Map<String, CopyUsage> measured = new HashMap<>();
-        for (Item item : desired.withPrefixes(VolumeReconciler.PREFIX, VolumeReconciler.REPLICA_PREFIX)
-                .items()
-                .values()) {
-            VolumeItem volume = item.getVolume();
-            try {
-                measured.put(
-                        volume.getCopy(),
-                        new CopyUsage(store.backend(volume).usedBytes(volume.getCopy()), Optional.empty()));
-            } catch (IOException | ProblemException e) {
-                LOG.debug("cannot measure volume {}", volume.getName(), e);
-            }
-        }
-        store.usage().keySet().retainAll(measured.keySet());
-        measured.forEach((copy, usage) -> store.usage().merge(copy, usage, CopyUsage::followedBy));
     }
 }

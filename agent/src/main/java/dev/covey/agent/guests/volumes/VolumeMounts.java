@@ -5,6 +5,8 @@ import dev.covey.agent.guests.changes.LoopWrites;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.IdMappedMount;
+import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.agent.platform.host.MountedXfs;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -40,6 +42,8 @@ public final class VolumeMounts implements VolumeUser {
 
     /** Where {@code sb_fname} is in the superblock of XFS. */
     private static final int LABEL_OFFSET = 108;
+
+    private static final int MAX_DEVICE_NUMBER_BYTES = 32;
 
     private final VolumeStore store;
     private final HostPrograms programs;
@@ -122,9 +126,24 @@ public final class VolumeMounts implements VolumeUser {
                 programs.output("losetup", "--direct-io=on", device);
             }
             programs.output(onHost("xfs_growfs", "-d", directory));
+            limit(volume, directory, device);
             mountNext(volumes.subList(1, volumes.size()), work);
         } finally {
             programs.output(onHost("umount", directory));
+        }
+    }
+
+    /** A new mount has no limit, and a file system that has grown has a higher one. */
+    private void limit(VolumeItem volume, String directory, String device) {
+        Path numbers = Path.of("/sys/block", device.substring("/dev/".length()), "dev");
+        Path root = Path.of((isConfined() ? "/proc/1/root" : "") + directory);
+        try (MountedXfs files = new MountedXfs(
+                root, KernelFiles.read(numbers, MAX_DEVICE_NUMBER_BYTES).strip())) {
+            files.limit(
+                    store.space().limits().getOrDefault(volume.getCopy(), VolumeSpaceMonitor.assignedLimit(volume)));
+            files.space().ifPresent(space -> store.space().atMount().put(volume.getCopy(), space));
+        } catch (IOException e) {
+            LOG.warn("cannot limit volume {} before its container starts: {}", volume.getName(), e.getMessage());
         }
     }
 
@@ -242,10 +261,14 @@ public final class VolumeMounts implements VolumeUser {
     }
 
     /** Under systemd the agent has a mount namespace of its own, which the engine cannot see. */
+    private static boolean isConfined() {
+        return System.getenv("INVOCATION_ID") != null && Files.isDirectory(Path.of("/run/systemd/system"));
+    }
+
     private static String[] onHost(String... command) {
-        boolean confined = System.getenv("INVOCATION_ID") != null && Files.isDirectory(Path.of("/run/systemd/system"));
         return Stream.concat(
-                        confined ? Stream.of("nsenter", "--target=1", "--mount") : Stream.empty(), Stream.of(command))
+                        isConfined() ? Stream.of("nsenter", "--target=1", "--mount") : Stream.empty(),
+                        Stream.of(command))
                 .toArray(String[]::new);
     }
 

@@ -297,8 +297,8 @@ public final class VolumeReconciler implements StepLoop.Step {
             status.setReplicatedMillis(store.records(volume.getCopy()).dataMillis())
                     .setRecentStart(start.at(now));
         }
-        Optional.ofNullable(store.usage().get(volume.getCopy())).ifPresent(usage -> usage.addTo(status));
-        DiskSpace pool = store.poolSpace().getOrDefault(volume.getPool(), new DiskSpace(0, 0));
+        Optional.ofNullable(store.space().usage().get(volume.getCopy())).ifPresent(usage -> usage.addTo(status));
+        DiskSpace pool = store.space().pools().getOrDefault(volume.getPool(), new DiskSpace(0, 0));
         return status.setState(ItemStatus.State.ACTIVE)
                 .setPoolUsedBytes(pool.totalBytes() - pool.freeBytes())
                 .setPoolTotalBytes(pool.totalBytes())

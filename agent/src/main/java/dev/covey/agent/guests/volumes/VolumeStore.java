@@ -4,7 +4,6 @@ import dev.covey.agent.guests.changes.ChangeTracker;
 import dev.covey.agent.guests.changes.UnknownChangesException;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.Problem;
@@ -52,8 +51,7 @@ public final class VolumeStore {
     private final AtomicUpdates updates;
     private final List<VolumeUser> users = new CopyOnWriteArrayList<>();
     private final Map<PoolItem, VolumeBackend> backends = new ConcurrentHashMap<>();
-    private final Map<PoolItem, DiskSpace> poolSpace = new ConcurrentHashMap<>();
-    private final Map<String, CopyUsage> usage = new ConcurrentHashMap<>();
+    private final SpaceFigures space = new SpaceFigures();
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
     private final Map<String, ChangeTracker> trackers = new ConcurrentHashMap<>();
     private final Map<String, Long> readyBytes = new ConcurrentHashMap<>();
@@ -121,14 +119,8 @@ public final class VolumeStore {
         return backends.computeIfAbsent(pool, this::open);
     }
 
-    /** Returns the last figures of the {@link PoolMonitor}, which alone changes them. */
-    Map<PoolItem, DiskSpace> poolSpace() {
-        return poolSpace;
-    }
-
-    /** Returns the figures to report, by copy. */
-    Map<String, CopyUsage> usage() {
-        return usage;
+    SpaceFigures space() {
+        return space;
     }
 
     /** Several nodes may share a machine, so each has its own folder or prefix in a local pool. */
@@ -507,7 +499,15 @@ public final class VolumeStore {
     /** Like {@link #snapshot}, for a backup, a clone or a replica. The caller must close it. */
     public TemporarySnapshot temporarySnapshot(List<VolumeItem> volumes, SnapshotMoment moment) throws IOException {
         String id = TEMPORARY + HexFormat.of().formatHex(ids.secret(4));
-        snapshot(volumes, id, moment);
+        try (Locks _ = lock(volumes)) {
+            for (VolumeItem volume : volumes) {
+                // Its file system would not fit into a copy with the size that the caller knows.
+                if (volume.getGrows() && DiskFiles.size(path(volume)) > volume.getSize()) {
+                    throw new IOException("Volume '%s' has grown meanwhile. Try again.".formatted(volume.getName()));
+                }
+            }
+            snapshot(volumes, id, moment);
+        }
         return new TemporarySnapshot(this, volumes, id);
     }
 

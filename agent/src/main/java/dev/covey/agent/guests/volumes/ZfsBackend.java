@@ -102,7 +102,7 @@ final class ZfsBackend implements VolumeBackend {
 
     @Override
     public long usedBytes(String copy) throws IOException {
-        return Long.parseLong(programs.output("zfs", "get", "-Hp", "-o", "value", "referenced", prefix + copy));
+        return Long.parseLong(programs.output("zfs", "get", "-Hp", "-o", "value", "logicalreferenced", prefix + copy));
     }
 
     @Override

@@ -46,6 +46,16 @@ abstract class ReplicationFixture {
     static final TransferEndpoint TARGET =
             TransferEndpoint.newBuilder().setNode("b").build();
 
+    static final ImageFetcher NO_IMAGES = new ImageFetcher() {
+        @Override
+        public Optional<Path> get(String digest, long bytes) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void keepOnly(Set<String> digests) {}
+    };
+
     final TaskRunner tasks = new TaskRunner("test");
     final Path directory;
     final long size;
@@ -145,18 +155,9 @@ abstract class ReplicationFixture {
     VolumeStore boot(String worker, DesiredState desired) {
         var store = new VolumeStore(
                 worker, directory.resolve(worker), new HostPrograms("/usr/bin:/bin"), IdGenerator.secure());
-        ImageFetcher none = new ImageFetcher() {
-            @Override
-            public Optional<Path> get(String digest, long bytes) {
-                return Optional.empty();
-            }
-
-            @Override
-            public void keepOnly(Set<String> digests) {}
-        };
         desired.withPrefix("").items().values().stream()
                 .filter(Item::hasVolume)
-                .forEach(item -> store.prepare(item.getVolume(), none));
+                .forEach(item -> store.prepare(item.getVolume(), NO_IMAGES));
         return store;
     }
 
