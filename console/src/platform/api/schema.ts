@@ -1109,7 +1109,7 @@ export interface CreateUserRequest {
 
 export interface CreateVolumeRequest {
   name: string;
-  bytes: number;
+  bytes?: number | null;
   pool?: string;
   node?: string;
   image?: string;
@@ -1200,6 +1200,7 @@ export interface DeployProjectRequest {
   compose?: string | null;
   variables?: string | null;
   source: string;
+  takeOver?: boolean | null;
 }
 
 export interface Device {
@@ -1485,6 +1486,17 @@ export interface ElasticMetrics {
     requestsPerSecond: number | null;
     errorsPerSecond: number | null;
   }[];
+}
+
+export interface EmptiedTrash {
+  entries: number;
+  bytes: number;
+  unrequested: number;
+}
+
+export interface EmptyTrashRequest {
+  name?: string | null;
+  forever?: boolean | null;
 }
 
 export interface Event {
@@ -2615,6 +2627,8 @@ export interface Project {
     id: string;
     name: string;
     bytes: number;
+    grows: boolean;
+    usedBytes?: number;
     services: string[];
     nodeName: string;
     replicaNodeName: string;
@@ -2684,6 +2698,7 @@ export interface ProjectPlan {
     }[];
   }[];
   notes: string[];
+  takeovers: string[];
   destroys: string[];
   uploads: string[];
   architecture: string;
@@ -2815,9 +2830,20 @@ export interface Reseller {
   timeZone: string;
 }
 
+export interface RestoreFromTrashRequest {
+  name?: string | null;
+}
+
 export interface RestoreProjectRequest {
   backup?: string | null;
   repository?: string | null;
+}
+
+export interface RestoredFromTrash {
+  kind: string;
+  id: string;
+  name: string;
+  notes: string[];
 }
 
 export interface RetryOperationRequest {
@@ -3330,6 +3356,35 @@ export interface Traffic {
     downBytes: number;
     usedBytes: number;
   }[];
+}
+
+export interface Trash {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  kind: string;
+  cause: "deleted" | "replaced" | "rollback" | "newImage" | "failover" | "clusterRestore";
+  actor?: string;
+  expiresAt?: string;
+  bytes: number;
+  data: TrashedData[];
+}
+
+export interface TrashList {
+  items: Trash[];
+  continue?: string;
+  revision: number;
+  incomplete?: boolean;
+}
+
+export interface TrashedData {
+  form: "volume" | "snapshot" | "root";
+  name: string;
+  nodeName: string;
+  bytes: number;
 }
 
 export interface UnreadableRow {
@@ -3917,7 +3972,7 @@ export interface UpdateUserRequest {
 
 export interface UpdateVolumeRequest {
   name?: string;
-  bytes?: number;
+  bytes?: number | null;
   replicateTo?: string;
   replicateEverySeconds?: number | null;
   replicateEveryMinutes?: number | null;
@@ -4075,6 +4130,9 @@ export interface Volume {
   labels: Record<string, string>;
   revision: number;
   bytes: number;
+  grows: boolean;
+  usedBytes?: number;
+  maxBytes?: number;
   pool: string;
   shared: boolean;
   instance: string;
@@ -4794,6 +4852,36 @@ export interface Paths {
   };
   "/v1/openapi.json": {
     GET: { answer: Record<string, unknown> };
+  };
+  "trash": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: TrashList;
+    };
+  };
+  "trash/{entry}": {
+    GET: { answer: Trash };
+  };
+  "trash/{entry}:restore": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RestoreFromTrashRequest;
+      answer: RestoredFromTrash;
+    };
+  };
+  "trash:empty": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: EmptyTrashRequest;
+      answer: EmptiedTrash;
+    };
   };
   "inbounds": {
     GET: {
@@ -5968,6 +6056,8 @@ export interface Requests {
   CreateAdminRequest: CreateAdminRequest;
   UpdateAdminRequest: UpdateAdminRequest;
   CreateTokenRequest: CreateTokenRequest;
+  RestoreFromTrashRequest: RestoreFromTrashRequest;
+  EmptyTrashRequest: EmptyTrashRequest;
   CreateInboundRequest: CreateInboundRequest;
   UpdateInboundRequest: UpdateInboundRequest;
   CreateSplitListRequest: CreateSplitListRequest;
@@ -6204,7 +6294,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "stateful": {
       type: "boolean",
       default: false,
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {
       type: "string",
@@ -6717,7 +6807,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "stateful": {
       type: "boolean",
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
     "protect": {
@@ -7850,6 +7940,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       description: "The administrator whose role limits it and with whom it ends. Default: the caller; root has none.",
     },
     "expiresAt": {"type":"string","description":"Default: never."},
+  },
+  RestoreFromTrashRequest: {
+    "name": {"type":"string","description":"The name that it gets. Default: the one that it had."},
+  },
+  EmptyTrashRequest: {
+    "name": {
+      type: "string",
+      description: "An entry's id, or the name of entries. Default: all entries.",
+    },
+    "forever": {
+      type: "boolean",
+      description: "Must be true. It confirms that nothing can bring them back.",
+    },
   },
   CreateInboundRequest: {
     "name": {
@@ -9408,8 +9511,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "bytes": {
       type: "integer",
-      required: true,
-      description: "Its size, rounded up to a multiple of 4 MiB. It can only grow. In bytes.",
+      description: "Its size, rounded up to a multiple of 4 MiB. It cannot shrink. Without one, it grows by itself while its pool and its replica's pool have room. In bytes.",
     },
     "pool": {
       type: "string",
@@ -9455,7 +9557,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "name": {"type":"string","description":"Its name: up to 128 printable characters."},
     "bytes": {
       type: "integer",
-      description: "Its size, rounded up to a multiple of 4 MiB. It can only grow. In bytes.",
+      description: "Its size, rounded up to a multiple of 4 MiB. It cannot shrink. Without one, it grows by itself while its pool and its replica's pool have room. In bytes.",
     },
     "replicateTo": {
       type: "string",
@@ -9797,7 +9899,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "stateful": {
       type: "boolean",
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
     "protect": {
@@ -10231,7 +10333,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "stateful": {
       type: "boolean",
       default: false,
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {
       type: "string",
@@ -10677,7 +10779,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "stateful": {
       type: "boolean",
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes and its image's VOLUME. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
     "protect": {
@@ -11379,7 +11481,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "source": {
       type: "string",
       required: true,
-      description: "Where the files are, such as a host and a directory. A deploy from another source than the last one needs a confirmation.",
+      description: "Where the files are, such as a host and a directory. A deploy from another source than the last one needs takeOver.",
+    },
+    "takeOver": {
+      type: "boolean",
+      description: "Agrees to the takeovers that the plan lists. It confirms no loss of data.",
     },
   },
   RollBackProjectRequest: {

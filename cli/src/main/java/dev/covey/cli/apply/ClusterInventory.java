@@ -135,6 +135,11 @@ final class ClusterInventory {
         if (field.equals(Api.User.OWNER) && Api.User.of(view).hasOwnerName()) {
             return Optional.of(Api.User.of(view).ownerNameJson()); // Only the role admin may list administrators.
         }
+        if (kind.word().equals("volume")
+                && field.equals(Api.CreateVolumeRequest.BYTES)
+                && Api.Volume.of(view).grows()) {
+            return Optional.of(JsonNodeFactory.instance.nullNode()); // The size that it has reached is no setting.
+        }
         return schema(kind)
                 .pointer(field)
                 .map(view::at)

@@ -150,7 +150,7 @@ public final class SettingOptions {
         }
         return switch (option.format()) {
             case TRAFFIC -> nodes.numberNode(ApiRequests.size(text));
-            case CAPACITY -> nodes.numberNode(ApiRequests.capacity(text));
+            case CAPACITY -> text.equals("auto") ? nodes.nullNode() : nodes.numberNode(ApiRequests.capacity(text));
             case SECONDS ->
                 nodes.numberNode(
                         text.equals("0") ? 0 : ApiRequests.parseDuration(text).toSeconds());

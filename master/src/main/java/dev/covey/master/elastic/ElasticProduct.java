@@ -50,6 +50,7 @@ import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.elastic.projects.ProjectEndpoints;
 import dev.covey.master.elastic.projects.ProjectRestoreJob;
 import dev.covey.master.elastic.projects.TrashedProjects;
+import dev.covey.master.elastic.projects.UnsizedVolumeController;
 import dev.covey.master.elastic.settings.ApplicationKind;
 import dev.covey.master.elastic.upgrade.FirstReleaseMigration;
 import dev.covey.master.elastic.workers.ElasticWorkerController;
@@ -116,6 +117,7 @@ public record ElasticProduct() implements Product {
                         new ElasticMetrics(context.metrics())),
                 new ElasticWorkerController(),
                 new ImagePruner(),
+                new UnsizedVolumeController(context.secrets().unsealer()),
                 new StackController(),
                 new OperationScheduler(new DomainCertificateOrders()));
         var stacks = new StackEffectHandler(

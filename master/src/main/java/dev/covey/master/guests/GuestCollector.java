@@ -68,7 +68,19 @@ record GuestCollector(MetricsPage page, ViewContext views) {
                 volume.name(),
                 "state",
                 EnumNames.of(state));
-        page.add("covey_volume_size_bytes", "Size of a volume.", volume.spec().bytes(), name);
+        page.add(
+                "covey_volume_size_bytes",
+                "Size of a volume.",
+                volume.spec().fixedBytes().orElse(volume.spec().bytes()),
+                name);
+        volume.status().flatMap(VolumeStatus::space).ifPresent(space -> {
+            page.add("covey_volume_used_bytes", "What a volume holds, without its snapshots.", space.usedBytes(), name);
+            page.add(
+                    "covey_volume_max_bytes",
+                    "What a volume can reach: its size, or what its pools allow if it grows by itself.",
+                    space.maxBytes(),
+                    name);
+        });
         volume.spec()
                 .replication()
                 .ifPresent(replication -> page.add(

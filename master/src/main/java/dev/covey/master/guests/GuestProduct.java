@@ -46,6 +46,7 @@ import dev.covey.master.guests.networks.NetworkKind;
 import dev.covey.master.guests.networks.SegmentAssignments;
 import dev.covey.master.guests.networks.SegmentView;
 import dev.covey.master.guests.placement.VolumeContactController;
+import dev.covey.master.guests.placement.VolumeGrowthController;
 import dev.covey.master.guests.secrets.SecretConsumer;
 import dev.covey.master.guests.secrets.SecretKind;
 import dev.covey.master.guests.trash.InstanceRestorer;
@@ -124,6 +125,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
         term.add(
                 new InstancesController(term.liveness(), new MigrationArbiter()),
                 new VolumeContactController(term.liveness()),
+                new VolumeGrowthController(),
                 new DrainMigrationController(),
                 new AutomaticVolumeController(),
                 new ProtectionController(),

@@ -101,6 +101,21 @@ final class VolumeSettingsTest {
     }
 
     @Test
+    void aVolumeGrowsByItselfUnlessItHasASize() {
+        cluster.covey("volume create data").succeeded();
+        assertThat(cluster.covey("volume list").out()).containsPattern("data +Pending +auto");
+        assertThat(cluster.covey("export volume").out()).contains("data").doesNotContain("bytes");
+
+        cluster.covey("volume update data --size 2G").succeeded();
+        assertThat(cluster.covey("export volume").out()).contains("2147483648");
+        assertThat(cluster.covey("volume update data --size 1G").err()).contains("at least 2048 MiB");
+
+        cluster.covey("volume update data --size auto").succeeded();
+        cluster.write("PATCH volumes/data {'name': 'renamed'}");
+        assertThat(cluster.covey("volume show renamed").out()).contains("grows by itself");
+    }
+
+    @Test
     void theVolumesOfAProtectedInstanceShareOneReplication() {
         createDatabase(", 'protect': true");
 

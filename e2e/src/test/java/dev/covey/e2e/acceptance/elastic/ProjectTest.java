@@ -264,6 +264,39 @@ final class ProjectTest {
 
     @Test
     @Order(7)
+    void aFullVolumeSaysSoAndGrowsOnceItHasNoSize() {
+        String deploy = """
+        mkdir -p /root/bulk && cd /root/bulk && cat >compose.yaml <<'END'
+        services: {db: {image: localhost:5000/postgres, volumes: ["data:/db"], x-covey: {login: registry}}}
+        volumes: {data: {%s}}
+        END
+        covey project deploy""";
+        String insert =
+                "covey instance exec bulk-db-1 -- psql -h /tmp -U postgres -c \"CREATE UNLOGGED TABLE %s WITH (fillfactor = 10) AS SELECT repeat('x', 1000) FROM generate_series(1, %d * 128)\"";
+        assertThat(shell(deploy.formatted("x-covey: {bytes: 400MiB}"))).endsWith("exit 0\n");
+        awaitOutput(insert.formatted("a", 250), "exit 0");
+        awaitOutput("covey events", "Volume 'bulk-data' is nearly full");
+
+        shell("covey instance exec bulk-db-1 -- sh -c 'cat /dev/zero >/db/rest'");
+        assertThat(shell(insert.formatted("b", 100))).doesNotEndWith("exit 0\n");
+        awaitOutput("covey volume show bulk-data", "Degraded");
+        assertThat(shell("covey project show bulk; covey events")).contains("Volume 'bulk-data' is full");
+
+        assertThat(shell(deploy.formatted(""))).endsWith("exit 0\n");
+        awaitOutput("covey volume show bulk-data", "Ready");
+        awaitOutput(insert.formatted("c", 1), "exit 0");
+        assertThat(shell(insert.formatted("d", 300))).endsWith("exit 0\n");
+        assertThat(shell("covey volume list; covey project delete bulk --volumes --yes"))
+                .containsPattern("bulk-data +Ready +auto")
+                .endsWith("exit 0\n");
+    }
+
+    private void awaitOutput(String commands, String text) {
+        VpnTestCluster.until(text, BOUND, () -> shell(commands).contains(text));
+    }
+
+    @Test
+    @Order(8)
     void imagesAndFilesChangeTogetherOrNotAtAll() {
         one.run(
                 BOUND,
@@ -280,7 +313,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void theMasterFinishesADeployAloneAndAfterItsOwnRestart() {
         assertThat(shell("echo TAG=2 >>.env; covey project deploy --no-wait")).endsWith("exit 0\n");
         VpnTestCluster.until(
@@ -302,7 +335,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void oneCommandBacksItUpAndOneRestoresACopyBesideIt() {
         exec("proxy", "echo kept >/state/file");
         assertThat(
@@ -320,7 +353,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void aProtectedDatabaseFailsOverAndStillGetsNewVersions() {
         join(machines, master, two);
         String protect =
@@ -351,7 +384,7 @@ final class ProjectTest {
 
     /** The worker that has the repository becomes a cluster of its own, without the registry. */
     @Test
-    @Order(11)
+    @Order(12)
     void oneCommandRestoresItIntoANewClusterWithItsSecretsAndDomains() {
         List.of(master, two).forEach(LabHost::powerOff);
         one.reboot();

@@ -1,5 +1,6 @@
 package dev.covey.master.elastic.control;
 
+import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.Copyable;
 import dev.covey.model.Key;
@@ -90,6 +91,11 @@ public record ProjectVersion(
 
     /** Opens its definition, given the id of its project. */
     public ProjectDefinition open(String project, StoreSealer seals) {
+        return open(project, (SecretUnsealer) seals::open);
+    }
+
+    /** The same for a controller. */
+    public ProjectDefinition open(String project, SecretUnsealer seals) {
         return StoredJson.read(
                 Json.utf8(seals.open(new Key(ElasticKinds.PROJECT, project).specRow(), definition)),
                 ProjectDefinition.class);

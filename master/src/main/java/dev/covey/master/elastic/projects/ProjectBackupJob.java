@@ -184,7 +184,7 @@ public record ProjectBackupJob(JobDependencies jobs) implements OperationJob {
                 .forEach(name -> automaticMounts(resources, target, name)
                         .forEach(mount -> keys.put(mount.getValue(), mount.getKey())));
         Function<PlacedVolume, SavedVolume> saved = volume -> new SavedVolume(
-                keys.getOrDefault(volume.id(), volume.name()), volume.spec().bytes());
+                keys.getOrDefault(volume.id(), volume.name()), volume.spec().bytes(), volume.copiedGrowth());
         Set<String> done = new HashSet<>();
         List<SavedPart> parts = new ArrayList<>();
         target.owned(resources)

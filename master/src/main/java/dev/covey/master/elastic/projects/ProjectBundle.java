@@ -2,9 +2,11 @@ package dev.covey.master.elastic.projects;
 
 import dev.covey.master.guests.backups.RepositoryArchives;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.elastic.ProjectDefinition;
+import dev.covey.model.guests.storage.CopiedGrowth;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
@@ -79,7 +81,8 @@ record ProjectBundle(
     record SavedPart(String backup, String node, String service, List<SavedVolume> volumes) {}
 
     /** A volume, by its key within the project. */
-    record SavedVolume(String key, long bytes) {}
+    @OmitsAbsentFields
+    record SavedVolume(String key, long bytes, Optional<CopiedGrowth> growth) {}
 
     ProjectBundle {
         FieldChecks.that(format == FORMAT, "the backup's format", "1", format);

@@ -98,7 +98,8 @@ record ProjectDiff(ProjectTarget target, Resources before, ProjectSpec was, Reso
     }
 
     private static ObjectNode describe(VolumeSpec volume) {
-        ObjectNode fields = Json.object().put("size", size(volume.bytes()));
+        ObjectNode fields = Json.object()
+                .put("size", volume.fixedBytes().map(ProjectDiff::size).orElse("auto"));
         volume.replication()
                 .ifPresent(replication -> fields.put("replicateEverySeconds", replication.intervalSeconds()));
         return fields;

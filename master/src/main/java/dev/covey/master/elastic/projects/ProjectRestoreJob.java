@@ -33,6 +33,7 @@ import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.elastic.ProjectSpec.OwnedVolume;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.CopiedGrowth;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.PulledImage;
@@ -257,8 +258,14 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
 
         private void createVolumes(ChangeSequence changes, ProjectBundle bundle, SavedPart part, String node) {
             for (SavedVolume volume : part.volumes()) {
-                VolumeSpec spec = VolumeSpec.of(volume.bytes(), "", new VolumeSpec.Origin(node, "", ""));
-                VolumeRoom.require(changes.resources(), spec, node, spec.bytes());
+                VolumeSpec spec = VolumeSpec.of(volume.bytes(), "", new VolumeSpec.Origin(node, "", ""))
+                        .withGrowth(volume.growth().map(CopiedGrowth::growth));
+                VolumeRoom.require(
+                        changes.resources(),
+                        spec,
+                        node,
+                        spec.reservedBytes(
+                                volume.growth().map(CopiedGrowth::usedBytes).orElse(0L)));
                 VolumeDefinition named = bundle.definition().volumes().stream()
                         .filter(each -> each.key().equals(volume.key()))
                         .findFirst()

@@ -8,6 +8,7 @@ import dev.covey.master.guests.instances.ProtectionView;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.StateEnum;
@@ -19,6 +20,7 @@ import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
 import java.util.List;
@@ -87,6 +89,8 @@ public record ProjectView(
      * One volume.
      *
      * @param key What the project's file calls it.
+     * @param grows Whether it has no size of the user's, and so grows by itself.
+     * @param usedBytes What it holds; absent until its worker has measured that.
      * @param services The names of the services and jobs that mount it.
      * @param replicaNodeName The worker that has its replica; empty for none.
      */
@@ -95,6 +99,8 @@ public record ProjectView(
             String id,
             String name,
             long bytes,
+            boolean grows,
+            @OmittedIfEmpty Optional<Long> usedBytes,
             List<String> services,
             String nodeName,
             String replicaNodeName) {}
@@ -225,7 +231,9 @@ public record ProjectView(
                 key,
                 volume.id(),
                 volume.name(),
-                volume.spec().bytes(),
+                volume.spec().fixedBytes().orElse(volume.spec().bytes()),
+                volume.spec().grows(),
+                volume.space().map(VolumeSpace::usedBytes),
                 services,
                 context.name(CoreKinds.NODE, volume.location().node()),
                 context.name(CoreKinds.NODE, volume.replicaNode().orElse("")));

@@ -5,11 +5,13 @@ import dev.covey.master.elastic.control.ProjectVersion;
 import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.TrashedVolumes;
+import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.guests.volumes.VolumeEndpoints;
 import dev.covey.master.guests.volumes.VolumeSettings;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -89,7 +91,7 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
                 .named(GuestKinds.VOLUME, volume.name())
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_volume",
-                        "It is external, and does not exist. Create it with 'covey volume create %s --size 10G'."
+                        "It is external, and does not exist. Create it with 'covey volume create %s'."
                                 .formatted(volume.name())));
         if (written) {
             requireNotForeign(found);
@@ -205,7 +207,7 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
                 .map(digest -> target.upload(changes.resources(), digest));
         long forSeed = seed.map(image -> 2 * image.spec().bytes() + VolumeSpec.MIN_FILE_SYSTEM_BYTES)
                 .orElse(0L);
-        ObjectNode request = Json.object().put("bytes", Math.max(defaultBytes, forSeed));
+        ObjectNode request = canGrow() ? Json.object() : Json.object().put("bytes", Math.max(defaultBytes, forSeed));
         request.setAll(FieldTypes.convert(volume.settings(), VolumeSettings.class));
         request.put("name", changes.freeName(GuestKinds.VOLUME, nameOf(target.name(), volume)));
         own(
@@ -254,8 +256,8 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
                 .forEach(old -> old.settings().propertyNames().forEach(patch::putNull));
         patch.setAll(FieldTypes.convert(volume.settings(), VolumeSettings.class));
         patch.remove(List.of("name", "node", "pool", "image"));
-        if (patch.path("bytes").isNull()
-                || patch.path("bytes").asLong(Long.MAX_VALUE) <= found.spec().bytes()) {
+        long least = VolumeRoom.leastBytes(changes.resources(), PlacedVolume.of(changes.resources(), found));
+        if (patch.path("bytes").isNull() ? !canGrow() : patch.path("bytes").asLong(Long.MAX_VALUE) < least) {
             patch.remove("bytes");
         }
         if (!patch.isEmpty()) {
@@ -263,9 +265,14 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
         }
     }
 
+    private boolean canGrow() {
+        return FeatureLevel.isKnownToReach(changes.resources().view(), 3);
+    }
+
     /**
-     * A Compose file gives no sizes, and Covey reserves a volume's whole size. So small servers get small volumes, and
-     * the new ones together take at most half of the room on one worker.
+     * Returns the size of a volume that cannot grow until the upgrade is final ({@link UnsizedVolumeController}). Covey
+     * reserves all of it. So small servers get small volumes, and the new ones together take at most half of the room
+     * on one worker.
      */
     private long defaultBytes() {
         Resources resources = changes.resources();

@@ -29,6 +29,7 @@ import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.CopiedGrowth;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.Json;
@@ -81,8 +82,14 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
             for (int i = 0; i < manifest.disks().size(); i++) {
                 InstanceManifest.Disk disk = manifest.disks().get(i);
                 VolumeSpec spec = VolumeSpec.of(
-                        disk.bytes(), pool(context.resources(), disk, builder), new VolumeSpec.Origin(node, "", ""));
-                reserved += spec.pool().isEmpty() ? spec.bytes() : 0;
+                                disk.bytes(),
+                                pool(context.resources(), disk, builder),
+                                new VolumeSpec.Origin(node, "", ""))
+                        .withGrowth(disk.growth().map(CopiedGrowth::growth));
+                reserved += spec.pool().isEmpty()
+                        ? spec.reservedBytes(
+                                disk.growth().map(CopiedGrowth::usedBytes).orElse(0L))
+                        : 0;
                 VolumeRoom.require(context.resources(), spec, node, reserved);
                 String name = volumeName(context.resources(), disk, volumes.get(i), names);
                 builder.create(ResourceMeta.first(volumes.get(i), name, context.now()), spec.filledBy(operation));

@@ -3,6 +3,7 @@ package dev.covey.master.guests.archives;
 import dev.covey.master.guests.instances.WorkerInstanceCheck;
 import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
@@ -22,6 +23,7 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.SecretBinding;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.CopiedGrowth;
 import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.json.Json;
@@ -84,7 +86,14 @@ public record InstanceManifest(
      * @param bus as in {@link VolumeMount}
      */
     @OmitsAbsentFields
-    public record Disk(String name, String path, long bytes, String pool, String serial, Optional<DiskBus> bus) {}
+    public record Disk(
+            String name,
+            String path,
+            long bytes,
+            String pool,
+            String serial,
+            Optional<DiskBus> bus,
+            Optional<CopiedGrowth> growth) {}
 
     public InstanceManifest {
         FieldChecks.that(format == FORMAT, "the archive's format", "1", format);
@@ -172,7 +181,8 @@ public record InstanceManifest(
                     volume.spec().bytes(),
                     nameOf(resources, GuestKinds.POOL, volume.spec().pool()),
                     mount.serialOr(volume.name()),
-                    mount.bus()));
+                    mount.bus(),
+                    PlacedVolume.of(resources, volume).copiedGrowth()));
         }
         source.setManifest(Json.text(of(resources, instance, disks, seals)));
         return new ArchiveTransfer.End(

@@ -29,6 +29,7 @@ import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.FileMount;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
@@ -92,6 +93,10 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         }
         List<PlacedItem> all = new ArrayList<>();
         VolumeItem.Builder item = item(volume);
+        volume.space()
+                .flatMap(VolumeSpace::replicaMaxBytes)
+                .filter(_ -> item.getGrows())
+                .ifPresent(max -> item.setLimit(Math.max(1, max)));
         // A copy that may be outdated must not overwrite the replica.
         volume.replicaNode()
                 .filter(replica -> item.getHold().isEmpty() && !mayTakeBack(replica, volume))
@@ -137,6 +142,8 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setName(volume.name())
                 .setCopy(volume.location().copy())
                 .setSize(spec.bytes())
+                .setGrows(spec.grows())
+                .setLimit(spec.fixedBytes().filter(size -> size < spec.bytes()).orElse(0L))
                 .setCreate(!volume.location().provisioned())
                 .setInstance(spec.instance())
                 .setMoves(volume.location().moves())

@@ -115,7 +115,9 @@ public record GuestView(
                                     volume.id(),
                                     volume.name(),
                                     mount.path(),
-                                    volume.spec().bytes(),
+                                    volume.spec()
+                                            .fixedBytes()
+                                            .orElse(volume.spec().bytes()),
                                     mount.readOnly(),
                                     mount.bus(),
                                     Optional.of(mount.serial()).filter(serial -> !serial.isEmpty())))

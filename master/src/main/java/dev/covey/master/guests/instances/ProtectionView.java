@@ -129,6 +129,7 @@ public record ProtectionView(
         return group.volumes().stream()
                 .filter(volume -> volume.resource()
                         .status()
+                        .filter(status -> !status.lacksOnlySpace())
                         .map(VolumeStatus::state)
                         .filter(state -> state == VolumeStatus.State.DEGRADED || state == VolumeStatus.State.BLOCKED)
                         .isPresent())

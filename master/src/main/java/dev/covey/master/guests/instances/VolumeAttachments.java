@@ -151,6 +151,11 @@ public final class VolumeAttachments {
                     "path",
                     "cannot be set, because a virtual machine mounts its disks itself.");
             FieldChecks.require(!readOnly, "readOnly", "cannot be set for a virtual machine.");
+            FieldChecks.require(
+                    volume.spec().fixedBytes().equals(Optional.of(volume.spec().bytes())),
+                    "volume",
+                    "must have been created with a size, or be given one of at least %d MiB, because the disk of a virtual machine does not grow by itself."
+                            .formatted(volume.spec().bytes() >> 20));
         } else {
             FieldChecks.require(
                     request.bus().isEmpty() && request.serial().isEmpty(),
@@ -255,7 +260,7 @@ public final class VolumeAttachments {
                             .formatted(volume.name(), where));
         }
         if (volume.location().node().isEmpty()) {
-            VolumeRoom.require(resources, volume.spec(), node, volume.spec().bytes());
+            VolumeRoom.require(resources, volume.spec(), node, volume.reservedBytes(resources.view()));
         }
     }
 }

@@ -36,8 +36,9 @@ public record ObservedVolume(
      *
      * @param usedBytes what it takes in its pool, without its snapshots
      * @param freeBytes what containers can still write to it; absent if none has had it since its agent started
+     * @param maxBytes how far its pool lets it be filled; absent unless it grows
      */
-    public record Usage(long usedBytes, Optional<Long> freeBytes) {}
+    public record Usage(long usedBytes, Optional<Long> freeBytes, Optional<Long> maxBytes) {}
 
     /** The storage below a pool. Its used part includes snapshots, and whatever else is stored there. */
     public record PoolSpace(long usedBytes, long totalBytes) {}

@@ -10,7 +10,9 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.CopiedGrowth;
 import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
@@ -213,6 +215,28 @@ public record PlacedVolume(
         return report(view).flatMap(ObservedVolume::usage).map(ObservedVolume.Usage::usedBytes);
     }
 
+    /** Returns the space that the scheduler counts for it. */
+    public long reservedBytes(StoreView view) {
+        return spec().reservedBytes(
+                        spec().grows()
+                                ? usedBytes(view)
+                                        .or(() -> space().map(VolumeSpace::usedBytes))
+                                        .orElse(0L)
+                                : 0);
+    }
+
+    /** Returns what a copy needs to grow as this volume does. */
+    public Optional<CopiedGrowth> copiedGrowth() {
+        return spec().growth()
+                .map(growth -> new CopiedGrowth(
+                        growth, space().map(VolumeSpace::usedBytes).orElse(0L)));
+    }
+
+    /** Returns its space as its status has it, which outlasts a move to another worker. */
+    public Optional<VolumeSpace> space() {
+        return resource.status().flatMap(VolumeStatus::space);
+    }
+
     /** Returns what its replica's worker last reported. */
     public Optional<ObservedVolume> replicaReport(StoreView view) {
         return replicaNode()
@@ -257,10 +281,14 @@ public record PlacedVolume(
                         .isPresent());
     }
 
+    /** Returns whether a virtual machine has it. */
+    public boolean isDiskOfMachine(Resources resources) {
+        return users(resources).stream()
+                .anyMatch(user -> user.spec().options().machine().isPresent());
+    }
+
     /** Returns the specification of this volume or of a copy, marked if its content is not a container's own. */
     public VolumeSpec markIfUntrusted(Resources resources, VolumeSpec next) {
-        boolean ofMachine = users(resources).stream()
-                .anyMatch(user -> user.spec().options().machine().isPresent());
-        return ofMachine || spec().untrusted().isPresent() ? next.markedUntrusted() : next;
+        return isDiskOfMachine(resources) || spec().untrusted().isPresent() ? next.markedUntrusted() : next;
     }
 }

@@ -151,7 +151,7 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boo
     private static boolean wasDegraded(PlacedVolume volume) {
         return volume.resource()
                 .status()
-                .filter(status -> status.state() == VolumeStatus.State.DEGRADED)
+                .filter(status -> status.state() == VolumeStatus.State.DEGRADED && !status.lacksOnlySpace())
                 .isPresent();
     }
 }

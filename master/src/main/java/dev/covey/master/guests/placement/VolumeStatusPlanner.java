@@ -216,7 +216,7 @@ public final class VolumeStatusPlanner {
         VolumeStatus.Location old = volume.location();
         VolumeStatus.Location next = verdict.location();
         boolean same = next.node().equals(old.node()) && next.copy().equals(old.copy());
-        VolumeSpec spec = volume.spec().withBytes(Math.max(volume.spec().bytes(), verdict.bytes()));
+        VolumeSpec spec = volume.spec().withDiskOfAtLeast(verdict.bytes());
         if (same && next.failovers() != old.failovers()) {
             spec = spec.withSnapshots(snapshots(volume, next.failovers()));
         }
@@ -397,9 +397,12 @@ public final class VolumeStatusPlanner {
                 && resources.view().get(VolumeDecision.PREFIX + volume.id()).isPresent()) {
             builder.delete(VolumeDecision.PREFIX + volume.id());
         }
-        if (!volume.resource().status().equals(Optional.of(status))) {
-            builder.status(volume.resource().key(), status);
+        var fullness = new VolumeFullness(resources, volume);
+        VolumeStatus measured = status.withSpace(fullness.space());
+        if (!volume.resource().status().equals(Optional.of(measured))) {
+            builder.status(volume.resource().key(), measured);
             if (!volume.spec().inTrash()) {
+                measured.space().flatMap(fullness::event).ifPresent(event -> context.event(builder, event));
                 warnOfNewProblem(volume, status, report);
                 replica.event(status).ifPresent(event -> context.event(builder, event));
             }
@@ -415,6 +418,7 @@ public final class VolumeStatusPlanner {
                 .status()
                 .filter(old -> old.state() == now.state()
                         && !old.why().isEmpty()
+                        && !old.lacksOnlySpace()
                         && !old.why().equals(ReplicaHealth.OUT_OF_SERVICE))
                 .isPresent();
         if (now.state() == VolumeStatus.State.BLOCKED && !known) {

@@ -121,10 +121,7 @@ public final class WorkerInventory {
         List<PlacedVolume> volumes = PlacedVolume.attachedTo(resources, instance);
         long root = instance.options().rootVolume().isPresent() ? 0 : size.diskBytes();
         long disk = root
-                + volumes.stream()
-                        .filter(needsRoom)
-                        .mapToLong(WorkerInventory::reserved)
-                        .sum();
+                + volumes.stream().filter(needsRoom).mapToLong(this::reserved).sum();
         return ResourceRequirements.of(
                 instance,
                 size,
@@ -136,8 +133,8 @@ public final class WorkerInventory {
     }
 
     /** Workers report the size of the default pool only. */
-    private static long reserved(PlacedVolume volume) {
-        return volume.pool().isEmpty() ? volume.spec().bytes() : 0;
+    private long reserved(PlacedVolume volume) {
+        return volume.pool().isEmpty() ? volume.reservedBytes(resources.view()) : 0;
     }
 
     private Optional<CandidateNode> host(String id) {

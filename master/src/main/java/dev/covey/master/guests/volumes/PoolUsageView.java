@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param pool Its name; empty for the worker's data directory.
  * @param usedBytes What its storage holds, including snapshots and other files.
  * @param totalBytes The size of its storage.
- * @param allocatedBytes The total size of these volumes and replicas, which take only what was written to them.
+ * @param allocatedBytes The total size of these volumes and replicas, which take only what was written to them. One
+ *     that grows by itself counts with its data and 256 MiB.
  * @param snapshots The number of snapshots of these volumes.
  */
 public record PoolUsageView(
@@ -54,7 +55,7 @@ public record PoolUsageView(
                                 node.name(),
                                 space.usedBytes(),
                                 space.totalBytes(),
-                                volume.spec().bytes(),
+                                volume.reservedBytes(resources.view()),
                                 snapshots)));
     }
 

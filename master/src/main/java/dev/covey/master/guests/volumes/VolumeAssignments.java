@@ -87,6 +87,8 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
                 .map(_ -> new ObservedVolume.Usage(
                         Math.clamp(reported.getUsedBytes(), 0, VolumeSpec.MAX_BYTES),
                         Optional.of(Math.clamp(reported.getFreeBytes(), 0, VolumeSpec.MAX_BYTES))
-                                .filter(_ -> reported.hasFreeBytes())));
+                                .filter(_ -> reported.hasFreeBytes()),
+                        Optional.of(Math.clamp(reported.getMaxBytes(), 0, VolumeSpec.MAX_BYTES))
+                                .filter(_ -> reported.hasMaxBytes())));
     }
 }

@@ -18,7 +18,6 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Resource;
-import dev.covey.model.ValueFormat;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
@@ -87,7 +86,8 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         "Manages volumes: disks that outlive instances.",
                         Column.of("State", "status.state"),
                         Column.of("Why", "status.why"),
-                        Column.of("Size", "bytes", ValueFormat.CAPACITY),
+                        Column.text("Size", "{bytes:capacity}[ ({grows:sparse, grows by itself/})]"),
+                        Column.text("Used", "{usedBytes:capacity}[ of {maxBytes:capacity}]"),
                         Column.of("Worker", "status.nodeName"),
                         Column.text("Pool", "{pool}[ ({shared:shared/})]"),
                         Column.text("Instance", "{instanceName}[ at {path}][, and {sharedWith}]")

@@ -6,6 +6,7 @@ import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.kinds.SettingsMapping;
 import dev.covey.master.platform.kinds.SettingsWrite;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -14,6 +15,7 @@ import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeGrowth;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -27,7 +29,7 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
     public VolumeSettings read(VolumeSpec spec, Resources resources) {
         Optional<VolumeSpec.Replication> replication = spec.replication();
         return new VolumeSettings(
-                spec.bytes(),
+                spec.fixedBytes(),
                 spec.pool(),
                 spec.origin().node(),
                 spec.origin().image(),
@@ -47,19 +49,43 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
         Optional<PoolSpec> pool =
                 resources.get(GuestKinds.POOL, settings.pool()).map(Resource::spec);
         String node = settings.node().isEmpty() ? "" : workerWith(resources, pool, settings.node());
-        VolumeSpec spec =
-                VolumeSpec.of(settings.bytes(), settings.pool(), new VolumeSpec.Origin(node, settings.image(), ""));
-        VolumeRoom.require(resources, spec, node, spec.bytes());
+        VolumeSpec spec = sized(settings, resources)
+                .withPool(settings.pool())
+                .withOrigin(new VolumeSpec.Origin(node, settings.image(), ""))
+                .withHoldsData(!settings.image().isEmpty());
+        VolumeRoom.require(resources, spec, node, spec.reservedBytes(0));
         var volume =
                 PlacedVolume.of(resources, new Resource<>(GuestKinds.VOLUME, write.meta(), spec, Optional.empty(), 0));
         return (settings.image().isEmpty() ? spec : spec.markedUntrusted())
                 .withReplication(replication(volume, settings, write));
     }
 
+    private static VolumeSpec sized(VolumeSettings settings, Resources resources) {
+        if (settings.bytes().isPresent()) {
+            VolumeSpec spec = VolumeSpec.of(settings.bytes().get(), "", new VolumeSpec.Origin("", "", ""));
+            return VolumeRoom.limited(resources, spec, spec.bytes());
+        }
+        FieldChecks.require(settings.image().isEmpty(), "bytes", "is required with an image.");
+        FeatureLevel.of(resources.view()).require(3, "A volume without a size");
+        return VolumeSpec.growing(0);
+    }
+
+    private static VolumeSpec resized(Resources resources, PlacedVolume volume, Optional<Long> bytes) {
+        if (bytes.isPresent()) {
+            return VolumeRoom.grown(resources, volume, bytes.get());
+        }
+        FieldChecks.require(
+                !volume.isDiskOfMachine(resources) && volume.spec().untrusted().isEmpty(),
+                "bytes",
+                "is required, because the disk of a virtual machine does not grow by itself.");
+        FeatureLevel.of(resources.view()).require(3, "A volume without a size");
+        return volume.spec().withGrowth(Optional.of(VolumeGrowth.UNLIMITED));
+    }
+
     @Override
     public VolumeSpec update(VolumeSpec old, VolumeSettings before, VolumeSettings after, SettingsWrite write) {
         PlacedVolume volume = PlacedVolume.find(write.resources(), write.meta().id());
-        VolumeSpec grown = write.gives("bytes") ? VolumeRoom.grown(write.resources(), volume, after.bytes()) : old;
+        VolumeSpec grown = write.gives("bytes") ? resized(write.resources(), volume, after.bytes()) : old;
         VolumeSpec next = grown.withReplication(replication(volume, after, write));
         if (write.changes(volume.resource(), next)) {
             VolumeChecks.requireUploaded(volume);
@@ -73,7 +99,7 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
 
     @Override
     public List<String> auditFacts(VolumeSpec spec, Resources resources) {
-        return List.of(spec.bytes() + " bytes");
+        return List.of(spec.fixedBytes().map(bytes -> bytes + " bytes").orElse("no size"));
     }
 
     private static Optional<VolumeSpec.Replication> replication(
@@ -150,7 +176,7 @@ final class VolumeMapping implements SettingsMapping<VolumeSpec, VolumeSettings>
                 "a worker other than the volume's own",
                 resources.find(CoreKinds.NODE, id).name());
         if (!volume.replicaNode().equals(Optional.of(node))) {
-            VolumeRoom.require(resources, volume.spec(), node, volume.spec().bytes());
+            VolumeRoom.require(resources, volume.spec(), node, volume.reservedBytes(resources.view()));
         }
         return node;
     }

@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * What users set of a volume.
  *
- * @param bytes Its size, rounded up to a multiple of 4 MiB. It can only grow.
+ * @param bytes Its size, rounded up to a multiple of 4 MiB. It cannot shrink. Without one, it grows by itself while its
+ *     pool and its replica's pool have room.
  * @param pool Its storage pool; empty for the worker's data directory.
  * @param node Its first worker; empty for the worker of the first instance that uses it.
  * @param image A qcow2 or raw image with its initial content; empty for none.
@@ -25,8 +26,8 @@ public record VolumeSettings(
         @Setting(
                 option = "--size",
                 format = ValueFormat.CAPACITY,
-                optionHelp = "Such as 20G. A container needs at least 300M.")
-        long bytes,
+                optionHelp = "Such as 20G, or auto for none. A container needs at least 300M.")
+        Optional<Long> bytes,
 
         @Setting(byDefault = "\"\"", fixed = true, refersTo = PoolSpec.class)
         String pool,

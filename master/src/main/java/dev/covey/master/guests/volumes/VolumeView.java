@@ -10,6 +10,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
 import java.time.Instant;
@@ -19,6 +20,10 @@ import java.util.Optional;
 /**
  * A volume as the API returns it.
  *
+ * @param bytes Its size. Of a volume that grows by itself, that of its sparse disk at present.
+ * @param grows Whether it has no size of the user's, and so grows by itself.
+ * @param usedBytes What it holds, without its snapshots; absent until its worker has measured that.
+ * @param maxBytes What it can reach: its size, or what its pool and its replica's pool allow. Absent like usedBytes.
  * @param pool Name of its pool; empty for the worker's data directory.
  * @param instance Id of the instance that it is attached to; empty for none.
  * @param path The mount point in a container, or / for the root disk of a virtual machine.
@@ -30,6 +35,9 @@ import java.util.Optional;
 public record VolumeView(
         @FlattenedFields ResourceHeader header,
         long bytes,
+        boolean grows,
+        @OmittedIfEmpty Optional<Long> usedBytes,
+        @OmittedIfEmpty Optional<Long> maxBytes,
         String pool,
         boolean shared,
         String instance,
@@ -103,7 +111,10 @@ public record VolumeView(
                 .toList();
         return new VolumeView(
                 ResourceHeader.of(resource),
-                spec.bytes(),
+                spec.fixedBytes().orElse(spec.bytes()),
+                spec.grows(),
+                volume.space().map(VolumeSpace::usedBytes),
+                volume.space().map(VolumeSpace::maxBytes),
                 context.name(GuestKinds.POOL, spec.pool()),
                 volume.isShared(),
                 spec.instance(),

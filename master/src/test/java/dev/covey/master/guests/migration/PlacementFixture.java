@@ -8,6 +8,7 @@ import dev.covey.master.guests.instances.status.InstancesController;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.guests.placement.VolumeContactController;
+import dev.covey.master.guests.placement.VolumeGrowthController;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.metrics.ClusterMetrics;
@@ -59,6 +60,7 @@ abstract class PlacementFixture {
             new DrainMigrationController(),
             new AutomaticVolumeController(),
             new ProtectionController(),
+            new VolumeGrowthController(),
             new VolumeContactController(new Heartbeats()));
 
     private final class Heartbeats implements NodeLiveness {

@@ -15,10 +15,18 @@ public record VolumeGrowth(Optional<Long> limitBytes) {
     public static final VolumeGrowth UNLIMITED = new VolumeGrowth(Optional.empty());
 
     /**
-     * The least free space of a disk that has just grown. It lasts for five minutes at 100 MB/s. It also gives XFS
-     * allocation groups of 8 GiB, so that a volume of several terabytes has only some hundred.
+     * The least free space of a disk that has just grown. Half of it lasts for three minutes at 100 MB/s. It also gives
+     * XFS allocation groups of 8 GiB, so that a volume of several terabytes has only some hundred.
      */
     private static final long HEADROOM_BYTES = 32L << 30;
+
+    /** What the scheduler reserves for a growing volume beyond its data. */
+    static final long RESERVED_HEADROOM_BYTES = 256L << 20;
+
+    /** Returns whether a disk with this much data has used half of its headroom. */
+    public static boolean isDue(long diskBytes, long dataBytes) {
+        return diskBytes < VolumeSpec.MAX_BYTES && diskBytes - dataBytes < Math.max(HEADROOM_BYTES, dataBytes) / 2;
+    }
 
     /** Returns the size of the disk for this much data. */
     public static long diskBytesFor(long dataBytes) {

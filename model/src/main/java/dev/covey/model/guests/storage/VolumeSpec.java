@@ -196,6 +196,19 @@ public record VolumeSpec(
         return growth.map(VolumeGrowth::limitBytes).orElse(Optional.of(bytes));
     }
 
+    /** Returns a copy whose disk is at least this large. A size that was that of the disk follows it. */
+    public VolumeSpec withDiskOfAtLeast(long least) {
+        long next = Math.max(bytes, least);
+        return withBytes(next)
+                .withGrowth(growth.map(old ->
+                        old.limitBytes().equals(Optional.of(bytes)) ? new VolumeGrowth(Optional.of(next)) : old));
+    }
+
+    /** Returns the space that the scheduler counts for it while it holds this much. */
+    public long reservedBytes(long usedBytes) {
+        return fixedBytes().orElse(usedBytes + VolumeGrowth.RESERVED_HEADROOM_BYTES);
+    }
+
     /** Returns a copy that is attached to an instance, or detached if the id is empty. */
     public VolumeSpec attachedTo(String other) {
         return with().instance(other).holdsData(holdsData || !other.isEmpty()).build();

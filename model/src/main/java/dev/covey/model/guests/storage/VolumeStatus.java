@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param failover the latest one, if there was any
  * @param writesEnded since when its singleton has been stopped or without a lease; a failover loses the writes up to
  *     then
+ * @param space absent until its worker has measured it
  */
 public record VolumeStatus(
         State state,
@@ -23,15 +24,47 @@ public record VolumeStatus(
         Location location,
         Optional<Replica> replica,
         Optional<Failover> failover,
-        Optional<Instant> writesEnded)
+        Optional<Instant> writesEnded,
+        Optional<VolumeSpace> space)
         implements ResourceStatus {
+
+    /** Creates the status of a volume whose space is unknown. */
+    public VolumeStatus(
+            State state,
+            String why,
+            long generation,
+            Location location,
+            Optional<Replica> replica,
+            Optional<Failover> failover,
+            Optional<Instant> writesEnded) {
+        this(state, why, generation, location, replica, failover, writesEnded, Optional.empty());
+    }
+
+    /** Returns a copy with the space. A lack of it shows in the state and the reason, unless there is another fault. */
+    public VolumeStatus withSpace(Optional<VolumeSpace> next) {
+        Optional<VolumeSpace> shown = next.filter(each -> state == State.READY && (each.isFull() || why.isEmpty()));
+        return new VolumeStatus(
+                shown.filter(VolumeSpace::isFull).isPresent() ? State.DEGRADED : state,
+                shown.map(VolumeSpace::why).orElse(why),
+                generation,
+                location,
+                replica,
+                failover,
+                writesEnded,
+                next);
+    }
+
+    /** Returns whether a lack of space is all that is wrong. */
+    public boolean lacksOnlySpace() {
+        return !why.isEmpty() && space.filter(each -> each.why().equals(why)).isPresent();
+    }
 
     /** The lifecycle states of a volume. */
     public enum State implements StateEnum {
         /** It has no worker yet, or its worker is creating it. */
         PENDING,
         READY,
-        /** It can be used, but the replica that it should have is lost or too old. */
+        /** It can be used, but it is full, or the replica that it should have is lost or too old. */
         DEGRADED,
         FAILED,
         /** Its worker is not responding. */

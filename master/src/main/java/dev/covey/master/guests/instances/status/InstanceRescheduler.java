@@ -4,6 +4,7 @@ import dev.covey.master.guests.placement.FailoverCheck;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.SharingGroup;
+import dev.covey.master.guests.placement.VolumeFullness;
 import dev.covey.master.guests.placement.VolumeStatusPlanner;
 import dev.covey.master.guests.scheduler.CandidateNode;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
@@ -339,10 +340,12 @@ public record InstanceRescheduler(
     private InstanceStatus reported(String instance, InstanceStatus before) {
         Optional<ObservedInstance> observed = ObservedInstance.of(resources.view(), instance)
                 .filter(reportedStatus -> reportedStatus.node().equals(before.node()));
+        State state = observed.map(InstanceRescheduler::state).orElse(State.PENDING);
         return new InstanceStatus(
-                observed.map(InstanceRescheduler::state).orElse(State.PENDING),
+                state,
                 before.node(),
-                observed.map(ObservedInstance::why).orElse(""),
+                observed.map(ObservedInstance::why).orElse("")
+                        + (state == State.FAILED ? VolumeFullness.note(resources, instance) : ""),
                 before.before(),
                 observed.flatMap(ObservedInstance::applied));
     }
