@@ -65,9 +65,9 @@ test("a virtual machine is created and used through both consoles", async ({ pag
 
   await test.step("the page shows that its disk has grown", async () => {
     await page.getByRole("button", { name: "Actions for demo-root" }).click();
-    await page.getByRole("menuitem", { name: "Grow…" }).click();
+    await page.getByRole("menuitem", { name: "Resize…" }).click();
     await page.getByLabel("New size").fill("256M");
-    await page.getByRole("button", { name: "Grow volume" }).click();
+    await page.getByRole("button", { name: "Resize volume" }).click();
     await expect(page.getByRole("definition").filter({ hasText: "256 MiB" })).toBeVisible();
   });
 

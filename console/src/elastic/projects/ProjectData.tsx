@@ -8,7 +8,7 @@ import { useDialog } from "~/platform/navigation/useDialog";
 import { Button } from "~/platform/ui/Button";
 import { Fact } from "~/platform/ui/Facts";
 import { Head, RowLink, TableFrame, tableStyles as t } from "~/platform/ui/Table";
-import { binary } from "~/platform/util/bytes";
+import { sizeOf, usageOf } from "~/guests/volumes/VolumeFacts";
 import { exact } from "~/platform/util/time";
 import { useProjectReason } from "./project";
 
@@ -49,14 +49,15 @@ function Volumes({ project }: { project: Project }) {
     <>
       <h2 className={styles["heading"]}>Volumes</h2>
       <TableFrame label={`Volumes of ${project.name}`}>
-        <Head columns={["Name", "Size", "Mounted by", "Worker", "Replica"]} />
+        <Head columns={["Name", "Size", "Used", "Mounted by", "Worker", "Replica"]} />
         <tbody>
           {project.volumes.map((volume) => (
             <tr key={volume.key}>
               <td>
                 <RowLink to={`${SELF}/volumes/${volume.id}`}>{volume.name}</RowLink>
               </td>
-              <td data-label="Size">{binary(volume.bytes)}</td>
+              <td data-label="Size">{sizeOf(volume)}</td>
+              <td data-label="Used">{usageOf(volume)}</td>
               <td data-label="Mounted by" className={t["wraps"]}>
                 {volume.services.join(", ") || "No service"}
               </td>

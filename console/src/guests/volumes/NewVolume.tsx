@@ -8,7 +8,7 @@ import { FieldRow } from "~/platform/ui/Field";
 import { PoolField, useWorkers } from "./VolumeFields";
 
 export default function NewVolume({ onClose }: { onClose(): void }) {
-  const form = useForm("CreateVolumeRequest", { bytes: 10 * 2 ** 30 });
+  const form = useForm("CreateVolumeRequest");
   const action = useCreate("volumes", sender("POST", apiPath("volumes")), onClose);
   const workers = useWorkers(form.values.pool);
   return (
@@ -21,7 +21,13 @@ export default function NewVolume({ onClose }: { onClose(): void }) {
     >
       <FieldRow>
         <form.Text name="name" label="Name" placeholder="data" />
-        <form.Text name="bytes" label="Size" as={SIZE} hint="It can grow later, but not shrink." />
+        <form.Text
+          name="bytes"
+          label="Size"
+          as={SIZE}
+          placeholder="Grows by itself"
+          hint="A size is a hard limit. A virtual machine's disk needs one."
+        />
       </FieldRow>
       <PoolField />
       <form.Select

@@ -5,6 +5,7 @@ import styles from "~/guests/instances/Guests.module.css";
 import { INSTANCES_PAGE, ROOT } from "~/guests/instances/guest";
 import { State } from "~/platform/ui/State";
 import { tableStyles as t } from "~/platform/ui/Table";
+import { binary } from "~/platform/util/bytes";
 import { exact, relative, span } from "~/platform/util/time";
 import { useNow } from "~/platform/util/useNow";
 
@@ -23,6 +24,19 @@ export function VolumeStatus(props: { volume: Volume }) {
       ) : null}
     </div>
   );
+}
+
+/** The size that a user has set, or that the volume grows by itself. */
+export function sizeOf(volume: Pick<Volume, "bytes" | "grows">): string {
+  return volume.grows ? "Grows by itself" : binary(volume.bytes);
+}
+
+/** What the volume holds, and what it can reach if that is known. */
+export function usageOf({ usedBytes, maxBytes }: Pick<Volume, "usedBytes" | "maxBytes">): string {
+  if (usedBytes === undefined) {
+    return "Not measured yet";
+  }
+  return maxBytes === undefined ? binary(usedBytes) : `${binary(usedBytes)} of ${binary(maxBytes)}`;
 }
 
 export function Attachment(props: { volume: Volume }) {

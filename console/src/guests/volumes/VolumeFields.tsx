@@ -4,7 +4,7 @@ import { useItems } from "~/platform/live/hooks";
 import { Check } from "~/platform/ui/CheckList";
 import { TextField } from "~/platform/ui/Field";
 import type { Choice } from "~/platform/ui/Select";
-import { binary } from "~/platform/util/bytes";
+import { sizeOf } from "./VolumeFacts";
 
 export function useWorkers(pool: string): Choice<string>[] {
   const members = useItems("pools").items.find(({ name }) => name === pool)?.nodes;
@@ -28,14 +28,14 @@ export function MountFields(props: { vm: boolean; shared?: boolean }) {
       mounts.some(({ volume }) => volume === id) ||
       ((instance === "" || props.shared) && status.state !== "Deleting"),
   );
-  const rows = free.map(({ id, name, bytes }) => {
+  const rows = free.map(({ id, name, ...size }) => {
     const mount = mounts.find(({ volume }) => volume === id);
     const others = mounts.filter((each) => each !== mount);
     const path = /^[\w.@+-]+$/.test(name) ? `/${name}` : "/data";
     return (
       <div key={id}>
         <Check
-          label={`Attach volume ${name} (${binary(bytes)})`}
+          label={`Attach volume ${name} (${sizeOf(size)})`}
           checked={mount !== undefined}
           onChange={(on) => onChange(on ? [...others, { volume: id, path }] : others)}
         />

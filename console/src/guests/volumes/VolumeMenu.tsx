@@ -34,7 +34,7 @@ interface Entry {
 }
 
 const ENTRIES: readonly Entry[] = [
-  { label: "Grow…", icon: MoveDiagonal, dialog: "grow-volume" },
+  { label: "Resize…", icon: MoveDiagonal, dialog: "grow-volume" },
   { label: "Attach…", icon: Link2, dialog: "attach-volume", reason: attachedReason },
   { label: "Detach…", icon: Unlink, dialog: "detach-volume", reason: detachReason },
   { label: "Take a snapshot…", icon: Camera, dialog: "snapshot-volume", reason: unreadyReason },

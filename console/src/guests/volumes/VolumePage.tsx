@@ -5,11 +5,11 @@ import { VOLUMES_PAGE } from "~/guests/instances/guest";
 import styles from "~/guests/instances/Guests.module.css";
 import { Fact } from "~/platform/ui/Facts";
 import { Page } from "~/platform/ui/Page";
-import { binary } from "~/platform/util/bytes";
+
 import { exact } from "~/platform/util/time";
 import { plural } from "~/platform/util/words";
 import { VolumeSnapshots } from "./Snapshots";
-import { Attachment, ReplicaAge, VolumeStatus } from "./VolumeFacts";
+import { Attachment, ReplicaAge, VolumeStatus, sizeOf, usageOf } from "./VolumeFacts";
 import { VolumeMenu } from "./VolumeMenu";
 
 /** One volume: where it is, its replica and its snapshots. */
@@ -32,7 +32,8 @@ export default function VolumePage() {
           <Fact name="State">
             <VolumeStatus volume={volume} />
           </Fact>
-          <Fact name="Size">{binary(volume.bytes)}</Fact>
+          <Fact name="Size">{sizeOf(volume)}</Fact>
+          <Fact name="Used">{usageOf(volume)}</Fact>
           <Fact name="Attached to">
             <Attachment volume={volume} />
           </Fact>

@@ -5,9 +5,9 @@ import { KindTable } from "~/platform/kinds/KindList";
 import { useStreamed } from "~/platform/live/useList";
 import { VOLUMES_PAGE } from "~/guests/instances/guest";
 import { Noted } from "~/platform/ui/Table";
-import { binary } from "~/platform/util/bytes";
+
 import { plural } from "~/platform/util/words";
-import { Attachment, ReplicaAge, VolumeStatus } from "./VolumeFacts";
+import { Attachment, ReplicaAge, VolumeStatus, sizeOf, usageOf } from "./VolumeFacts";
 import { VolumeMenu } from "./VolumeMenu";
 
 export const VOLUMES: ListedKind<Volume> = {
@@ -23,12 +23,13 @@ export const VOLUMES: ListedKind<Volume> = {
     { name: "State", of: (volume) => <VolumeStatus volume={volume} />, width: "wraps" },
     {
       name: "Size",
-      of: ({ bytes, snapshots }) => (
-        <Noted note={snapshots.length > 0 && plural(snapshots.length, "snapshot")}>
-          {binary(bytes)}
+      of: (volume) => (
+        <Noted note={volume.snapshots.length > 0 && plural(volume.snapshots.length, "snapshot")}>
+          {sizeOf(volume)}
         </Noted>
       ),
     },
+    { name: "Used", of: usageOf },
     { name: "Attached to", of: (volume) => <Attachment volume={volume} /> },
     {
       name: "Worker",

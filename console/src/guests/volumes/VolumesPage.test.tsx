@@ -13,15 +13,20 @@ async function act(page: Page, volume: string, entry: string): Promise<void> {
 test("a used volume is deleted only after a confirmation", async ({ page, enter, cluster }) => {
   await enter(`${LIST}?dialog=new-volume`);
   await page.getByLabel("Name").fill("logs");
+  await page.getByLabel("Size").fill("10G");
   await page.getByRole("button", { name: "Create volume" }).click();
   const logs = page.getByRole("row", { name: "logs" });
-  await act(page, "logs", "Grow…");
+  await act(page, "logs", "Resize…");
   await page.getByLabel("New size").fill("1G");
-  await page.getByRole("button", { name: "Grow volume" }).click();
+  await page.getByRole("button", { name: "Resize volume" }).click();
   await expect(page.getByLabel("New size")).toHaveAccessibleDescription(/at least 10240 MiB/);
   await page.getByLabel("New size").fill("20G");
-  await page.getByRole("button", { name: "Grow volume" }).click();
+  await page.getByRole("button", { name: "Resize volume" }).click();
   await expect(logs).toContainText("20 GiB");
+  await act(page, "logs", "Resize…");
+  await page.getByLabel("New size").fill("");
+  await page.getByRole("button", { name: "Resize volume" }).click();
+  await expect(logs).toContainText("Grows by itself");
   await act(page, "logs", "Attach…");
   await choose(page, "Instance", "wiki");
   await page.getByLabel("Mount point").fill("/var/log");

@@ -60,7 +60,8 @@ export function requestBody(schema: Schema, shown: Iterable<ShownField>, before?
     const implied = before
       ? same(value, get(before, name))
       : value === "" || same(value, field?.default);
-    if (field !== undefined && value !== null && value !== undefined && !implied) {
+    const absent = value === undefined || (value === null && !(clears && before));
+    if (field !== undefined && !absent && !implied) {
       set(body, name, clears && value === "" ? null : value);
     }
   }
