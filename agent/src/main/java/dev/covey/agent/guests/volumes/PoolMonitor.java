@@ -4,6 +4,7 @@ import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.ProblemException;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.PoolItem;
 import java.io.IOException;
@@ -33,12 +34,7 @@ public record PoolMonitor(DesiredState desired, VolumeStore store, StatusReporte
         spaces.keySet().retainAll(pools);
         for (PoolItem pool : pools) {
             try {
-                spaces.merge(
-                        pool,
-                        store.backend(pool).space(),
-                        (old, next) -> Math.abs(old.freeBytes() - next.freeBytes()) < next.totalBytes() / PRECISION
-                                ? old
-                                : next);
+                spaces.merge(pool, store.backend(pool).space(), (old, next) -> differ(old, next) ? next : old);
             } catch (IOException | ProblemException e) {
                 LOG.debug("cannot measure the pool {}", pool.getSource(), e);
                 spaces.remove(pool);
@@ -56,5 +52,14 @@ public record PoolMonitor(DesiredState desired, VolumeStore store, StatusReporte
                         .sorted()
                         .toList());
         return INTERVAL;
+    }
+
+    /** Near the reserve, the masters need exact figures to decide how much of the trash to empty. */
+    private static boolean differ(DiskSpace old, DiskSpace next) {
+        long reserve = DiskReserve.bytes(next.totalBytes());
+        long step = Math.min(old.freeBytes(), next.freeBytes()) < 2 * reserve
+                ? reserve / 16
+                : next.totalBytes() / PRECISION;
+        return Math.abs(old.freeBytes() - next.freeBytes()) >= step;
     }
 }

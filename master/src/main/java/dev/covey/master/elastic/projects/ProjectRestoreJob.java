@@ -31,7 +31,6 @@ import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
 import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.elastic.ProjectSpec;
-import dev.covey.model.elastic.ProjectSpec.OwnedVolume;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.CopiedGrowth;
 import dev.covey.model.guests.storage.ImageBlob;
@@ -321,15 +320,7 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
             for (SavedPart part : bundle.parts()) {
                 for (SavedVolume saved : part.volumes()) {
                     if (!project.volumes().containsKey(saved.key())) {
-                        var volume = changes.resources().require(GuestKinds.VOLUME, volumeId(part, saved));
-                        changes.add(changes.context()
-                                .newTransaction()
-                                .update(
-                                        volume,
-                                        volume.spec().filledBy("").withDeclaredBy(declaredBy(saved.key(), bundle))));
-                        if (declaredBy(saved.key(), bundle).isEmpty()) {
-                            project = project.withVolume(saved.key(), new OwnedVolume(volume.id(), ""));
-                        }
+                        project = complete(changes, project, volumeId(part, saved), saved.key(), bundle);
                     }
                 }
                 changes.resources()
@@ -371,6 +362,16 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                             AutomaticMounts.ownerIn(
                                     id, key.substring(ProjectDefinitions.DECLARED_VOLUME.length(), key.indexOf('/'))),
                             key.substring(key.indexOf('/'))));
+        }
+
+        /** Ends the filling of a volume, and returns the project, which owns it unless one of its services does. */
+        private ProjectSpec complete(
+                ChangeSequence changes, ProjectSpec project, String volumeId, String key, ProjectBundle bundle) {
+            var volume = changes.resources().require(GuestKinds.VOLUME, volumeId);
+            Optional<VolumeSpec.DeclaredBy> service = declaredBy(key, bundle);
+            changes.write(
+                    builder -> builder.update(volume, volume.spec().filledBy("").withDeclaredBy(service)));
+            return service.isPresent() ? project : project.withVolume(key, new ProjectSpec.OwnedVolume(volumeId, ""));
         }
 
         private void discardVolumes(ChangeSequence changes) {

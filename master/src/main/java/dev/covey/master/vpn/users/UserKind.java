@@ -44,6 +44,13 @@ public final class UserKind {
 
     private static final String LINK_HINT = "Get their subscription URL with: covey user link %s";
 
+    private static final Verb DELETE = new Verb(
+            "delete",
+            "Moves a user to the trash, and closes their connections.",
+            "is in the trash",
+            "Undo this with: covey trash restore user/%s",
+            false);
+
     private UserKind() {}
 
     /** Returns the declaration. */
@@ -66,14 +73,7 @@ public final class UserKind {
                                         seals))
                         .completing(PlanTerms::complete))
                 .afterCreation(LINK_HINT)
-                .delete(
-                        new Verb(
-                                "delete",
-                                "Moves a user to the trash, and closes their connections.",
-                                "is in the trash",
-                                "Undo this with: covey trash restore user/%s",
-                                false),
-                        UserKind::delete)
+                .delete(DELETE, UserKind::delete)
                 .action(
                         new Verb(
                                 "reset",

@@ -2,7 +2,6 @@ package dev.covey.master.elastic.projects;
 
 import static dev.covey.master.elastic.projects.ProjectFixture.SOURCE;
 import static dev.covey.master.elastic.projects.ProjectFixture.definition;
-import static dev.covey.master.elastic.projects.ProjectFixture.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.elastic.upgrade.FirstReleaseMigration;
@@ -130,7 +129,7 @@ final class FirstReleaseMigrationTest {
     }
 
     private Answer takeOver(String yaml) {
-        return send(cluster.root, "shop:deploy?destroyData=true", definition(yaml), SOURCE);
+        return ProjectFixture.takeOver(cluster.root, "shop", definition(yaml), SOURCE);
     }
 
     private Map<String, String> templates() {

@@ -117,6 +117,13 @@ final class ProjectFixture implements AutoCloseable {
                 ApiEndpoint.SELF + "/projects/" + path, Json.text(Map.of("definition", definition, "source", source)));
     }
 
+    /** The same for a deploy that agrees to take over what is another's. */
+    static Answer takeOver(TestApiClient client, String project, ProjectDefinition definition, String source) {
+        return client.post(
+                ApiEndpoint.SELF + "/projects/" + project + ":deploy",
+                Json.text(Map.of("definition", definition, "source", source, "takeOver", true)));
+    }
+
     /** Asks for a deploy as root, and does not carry it out. */
     Answer ask(String project, String yaml) {
         return send(root, project + ":deploy", definition(yaml), SOURCE);

@@ -6,14 +6,12 @@ import static dev.covey.master.elastic.projects.ProjectFixture.send;
 import static dev.covey.master.elastic.projects.ProjectFixture.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.wiring.TestApiClient.Answer;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeMount;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.util.List;
 import java.util.Map;
@@ -81,9 +79,7 @@ final class ProjectOwnershipTest {
 
         assertThat(refused.status()).isEqualTo(409);
         assertThat(refused.text()).contains("takes_over", "was last deployed from " + SOURCE);
-        cluster.carryOut(cluster.root.post(
-                ApiEndpoint.SELF + "/projects/shop:deploy",
-                Json.text(Map.of("definition", definition(yaml), "source", "other:/shop", "takeOver", true))));
+        cluster.carryOut(ProjectFixture.takeOver(cluster.root, "shop", definition(yaml), "other:/shop"));
         cluster.carryOut(send(cluster.root, "shop:deploy", definition(yaml), "other:/shop"));
     }
 
@@ -113,7 +109,7 @@ final class ProjectOwnershipTest {
 
         var plan = succeeded(send(cluster.root, "peek:plan", peek, SOURCE));
 
-        assertThat(plan.path("destroys").toString()).contains("Volume 'shop-data' belongs to project 'shop'");
+        assertThat(plan.path("takeovers").toString()).contains("Volume 'shop-data' belongs to project 'shop'");
         assertThat(plan.path("notes").toString()).contains("gets the cluster's secret 'key'");
         assertThat(send(cluster.root, "peek:deploy", peek, SOURCE).status()).isEqualTo(409);
     }

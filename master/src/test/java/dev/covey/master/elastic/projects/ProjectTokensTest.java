@@ -41,7 +41,7 @@ final class ProjectTokensTest {
                                     .asString());
 
     private Answer ask(String yaml) {
-        return send(token, "shop:deploy?destroyData=true", definition(yaml), "ci");
+        return ProjectFixture.takeOver(token, "shop", definition(yaml), "ci");
     }
 
     @Test
@@ -145,7 +145,7 @@ final class ProjectTokensTest {
 
         assertThat(refused.code()).as(refused.text()).isEqualTo("token_scope");
         assertThat(send(token, "shop:plan", definition(yaml), "ci").code()).isEqualTo("token_scope");
-        cluster.carryOut(send(cluster.root, "shop:deploy?destroyData=true", definition(yaml), ProjectFixture.SOURCE));
+        cluster.carryOut(ProjectFixture.takeOver(cluster.root, "shop", definition(yaml), ProjectFixture.SOURCE));
         cluster.carryOut(ask(yaml));
     }
 

@@ -6,6 +6,7 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.ReportedState;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
@@ -72,6 +73,9 @@ final class ProtectionControllerTest extends PlacementFixture {
 
     @Test
     void aDeclaredPathGetsAVolumeThatIsReplicatedOnceItHasTheData() {
+        var upgrade = new TransactionBuilder(resources().view());
+        FeatureLevel.latest().addTo(upgrade);
+        engine.seed.commit(upgrade);
         createGuest("", Optional.empty());
         engine.seed.create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
         engine.seed.change(

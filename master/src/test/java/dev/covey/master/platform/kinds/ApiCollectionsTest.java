@@ -65,6 +65,8 @@ final class ApiCollectionsTest {
             Map.entry(SELF + "/config-rules", "Stored as one row of that tree."));
 
     private static final Map<String, String> WITHOUT_BULK = Map.of(
+            SELF + "/trash",
+            "One request empties all of it.",
             "/v1/clusters",
             "Each write may start an operation, or go to another cluster.",
             SELF + "/services",
