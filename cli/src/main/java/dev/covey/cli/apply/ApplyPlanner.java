@@ -80,7 +80,7 @@ final class ApplyPlanner {
                 .orElse(change);
     }
 
-    /** Whether a container loses its disk is known only after the pull, when the command asks. */
+    /** Whether a container gets a new disk is known only after the pull. */
     private static PlannedChange warningOfPull(
             ResourceManifest manifest, PlannedChange change, List<PlannedChange> earlier) {
         String image = manifest.fields().path(Api.UpdateInstanceRequest.IMAGE).stringValue("");
@@ -89,7 +89,9 @@ final class ApplyPlanner {
                 && earlier.stream()
                         .anyMatch(other -> other.action() instanceof PlannedChange.Pull
                                 && other.name().equals(image));
-        return follows ? change.noting("new content of its image replaces its own disk") : change;
+        return follows
+                ? change.noting("new content of its image replaces its own disk, which goes to the trash")
+                : change;
     }
 
     private boolean isFullAdministrator(ResourceManifest manifest) {
@@ -195,13 +197,7 @@ final class ApplyPlanner {
             return losses(Api.Plan.of(
                     inventory.client().patch(path, update.patch().deepCopy().retain(field))));
         } catch (CliException e) {
-            // The API cannot be asked about an image that the same files create.
-            boolean container = change.kind() == DeclaredKind.INSTANCE
-                    && !Api.Instance.of(update.view()).guest().vm();
-            return container && field.equals(Api.UpdateInstanceRequest.IMAGE)
-                    ? List.of("The own disk of %s is replaced by the new image at its next start."
-                            .formatted(change.title()))
-                    : List.of();
+            return List.of();
         }
     }
 
@@ -255,9 +251,7 @@ final class ApplyPlanner {
         } catch (CliException e) {
             // Not an error: an earlier change may remove the last use of the resource.
             effects = e.exit() == ExitCode.CONFLICT ? List.of("at present: " + e.getMessage()) : List.of();
-            losses = Api.Volume.of(view).holdsData()
-                    ? List.of("The data of %s is deleted.".formatted(kind.title(name)))
-                    : List.of();
+            losses = List.of();
         }
         return new PlannedChange(kind, name, new PlannedChange.Delete(view), List.of(), effects, losses);
     }

@@ -2,6 +2,7 @@ package dev.covey.cli.apply;
 
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.PlanEntry;
+import dev.covey.cli.output.TrashAdvice;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,8 @@ final class ApplyReport {
     static String result(PlannedChange change, Optional<String> operation) {
         List<String> notes =
                 new ArrayList<>(change.action() instanceof PlannedChange.Delete ? List.of() : change.notes());
+        change.trashedKind()
+                .ifPresent(kind -> notes.add("in the trash; undo: " + TrashAdvice.restoreCommand(kind, change.name())));
         operation.ifPresent(id -> notes.add("operation " + id + " is running"));
         return change.title() + " " + change.verb() + (change.writes() ? "d" : "")
                 + (notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")");

@@ -151,12 +151,12 @@ final class ClusterInventory {
                         : named(field, value));
     }
 
-    /** A manifest lists a root disk only if no image has made it. */
+    /** A manifest lists a root disk only if no image has made it, and never an automatic mount. */
     private static JsonNode mounts(JsonNode shown, boolean withRoot) {
         ArrayNode mounts = JsonNodeFactory.instance.arrayNode();
         for (JsonNode each : shown) {
             Api.Mount mount = Api.Mount.of(each);
-            if (withRoot || !mount.path().equals(VolumeMount.ROOT)) {
+            if (!mount.automatic() && (withRoot || !mount.path().equals(VolumeMount.ROOT))) {
                 mounts.add(new Api.CreateInstanceRequest.Volume()
                         .volume(mount.name())
                         .path(mount.path().isEmpty() ? null : mount.path())

@@ -301,6 +301,13 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
         };
     }
 
+    /**
+     * Returns whether Covey has made this resource for another one. It is not exported or pruned, but can be declared.
+     */
+    boolean isAutomatic(JsonNode view) {
+        return word.equals("volume") && Api.Volume.of(view).automatic();
+    }
+
     private static Optional<String> when(boolean condition, String reason) {
         return condition ? Optional.of(reason) : Optional.empty();
     }

@@ -89,12 +89,13 @@ public final class ManifestApplier {
     }
 
     /**
-     * Lists the deletions and the changes that destroy data. If there are any, it passes a question to {@code confirm},
-     * which throws to refuse.
+     * Lists the deletions that the trash cannot undo, and the changes that destroy data. If there are any, it passes a
+     * question to {@code confirm}, which throws to refuse.
      */
     public void confirm(Consumer<String> confirm) {
         List<PlannedChange> listed = changes.stream()
-                .filter(change -> change.action() instanceof PlannedChange.Delete
+                .filter(change -> (change.action() instanceof PlannedChange.Delete
+                                && change.trashedKind().isEmpty())
                         || !change.destroys().isEmpty())
                 .toList();
         if (listed.isEmpty()) {

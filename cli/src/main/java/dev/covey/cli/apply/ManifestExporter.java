@@ -103,7 +103,7 @@ public final class ManifestExporter {
 
     private List<ObjectNode> manifests(DeclaredKind kind) {
         return inventory.all(kind).entrySet().stream()
-                .filter(each -> kind.whyUnmanaged(each.getValue()).isEmpty())
+                .filter(each -> kind.whyUnmanaged(each.getValue()).isEmpty() && !kind.isAutomatic(each.getValue()))
                 .sorted(Map.Entry.comparingByKey())
                 .map(each -> manifest(
                         kind.isElastic() ? DeclaredKind.ofElastic(each.getValue()) : kind,

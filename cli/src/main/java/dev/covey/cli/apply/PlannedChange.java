@@ -1,8 +1,10 @@
 package dev.covey.cli.apply;
 
 import dev.covey.cli.api.Api;
+import dev.covey.cli.output.TrashAdvice;
 import dev.covey.model.json.Json;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -83,6 +85,18 @@ record PlannedChange(
                 fields,
                 Stream.concat(notes.stream(), Stream.of(note)).toList(),
                 destroys);
+    }
+
+    /** Returns the kind under which the trash keeps the resource, if the change moves it there. */
+    Optional<String> trashedKind() {
+        if (!(action instanceof Delete delete)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                        kind.isElastic()
+                                ? Api.Cluster.of(delete.view()).elastic().application()
+                                : kind.word())
+                .filter(TrashAdvice::keeps);
     }
 
     String title() {

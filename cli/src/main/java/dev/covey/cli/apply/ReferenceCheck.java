@@ -31,7 +31,8 @@ final class ReferenceCheck {
     boolean isPruned(DeclaredKind kind, JsonNode view) {
         return prunes(kind)
                 && !declared(kind).contains(Api.Resource.of(view).name())
-                && kind.whyUnmanaged(view).isEmpty();
+                && kind.whyUnmanaged(view).isEmpty()
+                && !kind.isAutomatic(view);
     }
 
     boolean prunes(DeclaredKind kind) {

@@ -37,11 +37,16 @@ public final class ConfirmOption {
 
     /** Asks for confirmation and throws unless the user agrees. */
     public void ask(String what) {
-        if (yes) {
-            return;
+        if (!yes) {
+            askOrRequire("--yes", what);
         }
+    }
+
+    /** Asks on the terminal, and throws unless the user agrees. Without a terminal, it names the option that agrees. */
+    public static void askOrRequire(String option, String what) {
         Console console = UserTerminal.find()
-                .orElseThrow(() -> new CliException(ExitCode.USAGE, "Add --yes to confirm this: " + what + "."));
+                .orElseThrow(
+                        () -> new CliException(ExitCode.USAGE, "Add %s to confirm this: %s.".formatted(option, what)));
         String answer = console.readLine("%s? [y/N] ", what);
         if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
             throw new CliException(ExitCode.FAILED, "Nothing was done.");

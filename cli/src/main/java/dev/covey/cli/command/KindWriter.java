@@ -8,6 +8,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.FieldTemplate;
 import dev.covey.cli.output.PlanEntry;
+import dev.covey.cli.output.TrashAdvice;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.PluralForms;
@@ -94,7 +95,10 @@ public record KindWriter(
                 : sendAll(selected, query(true, false)).stream()
                         .flatMap(item -> losses(item).stream())
                         .toList();
-        if (!plan && !selected.isEmpty()) {
+        boolean trashes = verb.name().equals("delete") && TrashAdvice.keeps(kind.word());
+        // Everything at once is an outage, and the trash restores one entry at a time.
+        boolean harmless = trashes && filter.filter(text -> !text.isBlank()).isPresent() && losses.isEmpty();
+        if (!plan && !selected.isEmpty() && !harmless) {
             confirm.explain(verb.summary());
             options.output().warnOfLosses(losses);
             confirm.ask("%s %s (%s%s)"
@@ -109,6 +113,9 @@ public record KindWriter(
         }
         List<Api.BulkResult.Item> results = sendAll(selected, query(plan, confirm.yes || !losses.isEmpty()));
         report(results);
+        if (trashes && !plan && !results.isEmpty()) {
+            options.output().note("See 'covey trash list' for what 'covey trash restore' can bring back.");
+        }
         if (!plan) {
             hook.finishBulk(
                     options, results.stream().map(Api.BulkResult.Item::name).toList());

@@ -53,7 +53,7 @@ public final class ProjectDeployer implements AutoCloseable {
         }
     }
 
-    private record DeployBody(ProjectDefinition definition, String source) {}
+    private record DeployBody(ProjectDefinition definition, String source, boolean takeOver) {}
 
     private final ApiClient client;
     private final OutputPrinter output;
@@ -95,7 +95,7 @@ public final class ProjectDeployer implements AutoCloseable {
                             "The image of '%s' is built on this machine first. It is a change only if the result is new."
                                     .formatted(service)));
             this.plan = ProjectReport.completed(
-                    Api.ProjectPlan.of(client.post(path() + ":plan", body())), warnings, project::redacted);
+                    Api.ProjectPlan.of(client.post(path() + ":plan", body(false))), warnings, project::redacted);
         } catch (RuntimeException e) {
             local.close();
             throw e;
@@ -188,13 +188,14 @@ public final class ProjectDeployer implements AutoCloseable {
         return ApiRequests.of("projects", project.name());
     }
 
-    private DeployBody body() {
+    private DeployBody body(boolean takeOver) {
         return new DeployBody(
                 project.definition()
                         .mapServices(service -> builds.containsKey(service.name())
                                 ? service.withBuilt(built.getOrDefault(service.name(), ProjectDefinition.UNBUILT))
                                 : service),
-                source);
+                source,
+                takeOver);
     }
 
     /** Returns what a deploy would change, without the values of variables. */
@@ -206,6 +207,7 @@ public final class ProjectDeployer implements AutoCloseable {
     public void printPlan() {
         if (!output.isMachineReadable()) {
             output.lines(ProjectReport.lines(plan, true));
+            plan.takeovers().forEach(takeover -> output.value("! Needs --take-over: " + CellFormatter.safe(takeover)));
             plan.destroys().forEach(loss -> output.value("! Needs a confirmation: " + CellFormatter.safe(loss)));
         }
     }
@@ -213,12 +215,18 @@ public final class ProjectDeployer implements AutoCloseable {
     /**
      * Builds, uploads and deploys. From then on the master goes on without this program.
      *
-     * @param confirm gets what would be lost or taken over, and throws to refuse
+     * @param takeOver gets what would be taken from somebody else, and throws to refuse
+     * @param confirm gets what would be lost for good, and throws to refuse
      * @param follow waits for the operation if the user wants that, and throws if it fails
      * @return the operation as it was started
      */
-    public Api.Operation deploy(Consumer<List<String>> confirm, Consumer<Api.Operation> follow) {
+    public Api.Operation deploy(
+            Consumer<List<String>> takeOver, Consumer<List<String>> confirm, Consumer<Api.Operation> follow) {
         ProjectReport.lines(plan, false).forEach(output::note);
+        boolean takesOver = !plan.takeovers().isEmpty();
+        if (takesOver) {
+            takeOver.accept(plan.takeovers());
+        }
         if (!plan.destroys().isEmpty()) {
             confirm.accept(plan.destroys());
         }
@@ -235,7 +243,7 @@ public final class ProjectDeployer implements AutoCloseable {
         });
         while (true) {
             buildAll(uploader);
-            Api.Operation started = Api.Operation.of(asking.post(path() + ":deploy", body()));
+            Api.Operation started = Api.Operation.of(asking.post(path() + ":deploy", body(takesOver)));
             try {
                 follow.accept(started);
                 return started;

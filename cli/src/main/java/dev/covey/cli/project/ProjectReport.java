@@ -73,6 +73,7 @@ public final class ProjectReport {
                     change.action().equals("unchanged") && changed.contains(change.name()) ? "update" : change.action(),
                     change.fieldsJson(),
                     entries.isEmpty() ? plan.notes() : List.of(),
+                    entries.isEmpty() ? plan.takeovers() : List.of(),
                     entries.isEmpty() ? plan.destroys() : List.of(),
                     operation));
             entries.add(entry);
@@ -87,6 +88,7 @@ public final class ProjectReport {
             String action,
             JsonNode fields,
             List<String> notes,
+            List<String> takeovers,
             List<String> destroys,
             Optional<String> operation) {}
 }

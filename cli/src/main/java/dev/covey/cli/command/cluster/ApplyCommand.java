@@ -9,6 +9,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.TakeOverOption;
 import dev.covey.cli.command.cluster.settings.SshLogin;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
@@ -82,6 +83,9 @@ public final class ApplyCommand implements Runnable {
     @Mixin
     ConfirmOption confirm = new ConfirmOption();
 
+    @Mixin
+    TakeOverOption takeOver = new TakeOverOption();
+
     private final InstantSource clock;
 
     /** Creates the command with the clock that bounds its waits. */
@@ -126,12 +130,15 @@ public final class ApplyCommand implements Runnable {
             }
             var waiter = new ApplyWaiter(options.client(), output::note, clock, maxWait);
             String title = "project '%s'".formatted(deployer.plan().project());
-            Api.Operation started = deployer.deploy(losses -> confirm.askToDestroy(options, losses), operation -> {
-                if (!noWait) {
-                    output.note(CellFormatter.text(
-                            waiter.succeeded(title, operation).status().result()));
-                }
-            });
+            Api.Operation started = deployer.deploy(
+                    takeovers -> takeOver.ask(options, takeovers),
+                    losses -> confirm.askToDestroy(options, losses),
+                    operation -> {
+                        if (!noWait) {
+                            output.note(CellFormatter.text(
+                                    waiter.succeeded(title, operation).status().result()));
+                        }
+                    });
             return ProjectReport.entries(
                     deployer.plan(), Optional.of(started.id()), noWait ? Set.of() : deployer.changedBy(started));
         }

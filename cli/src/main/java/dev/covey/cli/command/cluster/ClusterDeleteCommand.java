@@ -13,6 +13,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
+import dev.covey.cli.output.TrashAdvice;
 import dev.covey.runtime.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,14 +74,22 @@ public final class ClusterDeleteCommand implements Runnable {
         if (!output.isMachineReadable()) {
             describe(plan).forEach(output::note);
         }
-        confirm.ask("Delete cluster '" + name + "'");
+        String application = target.elastic().application();
+        if (!TrashAdvice.keeps(application)) {
+            confirm.ask("Delete cluster '" + name + "'");
+        }
         ApiReply reply = client.confirmingWith(losses -> confirm.askToDestroy(options, losses))
                 .delete(path);
         if (target.hasElastic()) {
             if (waitOptions.wait) {
                 new InstanceRemoval(client, waitOptions.waiter(options, Clock.system())).awaitCluster(target.id());
             }
-            output.deleted(name, "Cluster '%s' deleted.".formatted(name));
+            String title = "Cluster '%s'".formatted(name);
+            output.deleted(
+                    name,
+                    TrashAdvice.keeps(application)
+                            ? TrashAdvice.deleted(title, application, target.name())
+                            : title + " deleted.");
             return;
         }
         output.done(

@@ -14,6 +14,7 @@ import dev.covey.cli.command.cluster.settings.FirewallCommands;
 import dev.covey.cli.command.cluster.settings.MailCommands;
 import dev.covey.cli.command.cluster.settings.SyslogCommands;
 import dev.covey.cli.command.cluster.settings.WebhookCommands;
+import dev.covey.cli.command.trash.TrashCommands;
 import java.lang.reflect.Method;
 import java.time.InstantSource;
 import picocli.CommandLine;
@@ -42,7 +43,7 @@ public final class CoreCommandArea implements CommandArea {
         registry.command("upgrade", () -> new UpgradeCommands(clock));
 
         registry.listIn(HelpSection.ADMINISTRATION, "apply export import config admin oidc token audit syslog");
-        registry.listIn(HelpSection.ADMINISTRATION, "backup cert mail webhook operation operations");
+        registry.listIn(HelpSection.ADMINISTRATION, "trash backup cert mail webhook operation operations");
         registry.command("apply", () -> new ApplyCommand(clock));
         registry.command("export", () -> new ExportCommand());
         registry.group("config", () -> new ConfigCommands());
@@ -51,6 +52,7 @@ public final class CoreCommandArea implements CommandArea {
         registry.group("token", () -> new AccountCommands.Tokens());
         registry.command("audit", () -> new AccountCommands.Audit());
         registry.group("syslog", () -> new SyslogCommands());
+        registry.group("trash", () -> new TrashCommands(clock));
         registry.group("backup", () -> new BackupCommands(clock));
         registry.group("cert", () -> new CertCommands(clock));
         registry.group("mail", () -> new MailCommands());

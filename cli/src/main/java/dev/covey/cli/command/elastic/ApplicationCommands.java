@@ -8,6 +8,7 @@ import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.command.WaitOptions;
+import dev.covey.cli.output.TrashAdvice;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,9 @@ public abstract sealed class ApplicationCommands permits ServiceCommands, JobCom
         ClusterSummary.of(found).show(options.output(), found);
     }
 
-    @Command(name = "delete", description = "Deletes a " + NOUN + ". Its volumes are kept.")
+    @Command(
+            name = "delete",
+            description = "Moves a " + NOUN + " to the trash. The volumes that its settings name stay.")
     public void delete(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
@@ -53,18 +56,19 @@ public abstract sealed class ApplicationCommands permits ServiceCommands, JobCom
             @Parameters(paramLabel = "NAME", description = NAME) String name,
             @Option(names = "--plan", description = "Show what would happen without changing anything.") boolean plan) {
         ElasticClient target = client(options, name);
-        String id = target.get().id();
+        Api.Cluster found = target.get();
+        String id = found.id();
         String path = ApiRequests.of(noun + "s", id);
         if (plan) {
             options.output().plan(options.client().delete(path + "?plan=true"));
             return;
         }
-        confirm.ask("Delete %s '%s'".formatted(noun, name));
+
         confirm.client(options).delete(path);
         if (waiting.wait) {
             new InstanceRemoval(options.client(), waiting.waiter(options, clock)).awaitCluster(id);
         }
-        options.output().deleted(name, target.title() + " deleted.");
+        options.output().deleted(name, TrashAdvice.deleted(target.title(), noun, found.name()));
     }
 
     @Command(name = "logs", description = "Prints the logs of a " + NOUN + "'s containers.")

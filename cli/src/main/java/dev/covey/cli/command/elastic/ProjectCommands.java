@@ -11,6 +11,7 @@ import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.ListOptions;
 import dev.covey.cli.command.OperationFollower;
+import dev.covey.cli.command.TakeOverOption;
 import dev.covey.cli.json.JsonSource;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
@@ -126,11 +127,12 @@ public final class ProjectCommands {
             name = "deploy",
             description = {
                 "Deploys a Compose file as one version of its project.",
-                "All images are pulled and all changes are checked first. If a service fails, all services return to the version before. Services that the file no longer has are deleted, and volumes never are."
+                "All images are pulled and all changes are checked first. If a service fails, all services return to the version before. Services that the file no longer has go to the trash, and named volumes stay."
             })
     void deploy(
             @Mixin GlobalOptions options,
             @Mixin ComposeOptions compose,
+            @Mixin TakeOverOption takeOver,
             @Mixin OperationFollower follow,
             @Mixin ConfirmOption confirm,
             @Option(names = "--plan", description = "Show the differences and change nothing.") boolean plan) {
@@ -149,10 +151,8 @@ public final class ProjectCommands {
                 options.output().done(deployer.plan(), "Nothing was changed.");
             } else {
                 var _ = deployer.deploy(
-                        losses -> {
-                            losses.forEach(loss -> options.output().note("! " + CellFormatter.safe(loss)));
-                            confirm.ask("Deploy it anyway");
-                        },
+                        takeovers -> takeOver.ask(options, takeovers),
+                        losses -> confirm.askToDestroy(options, losses),
                         operation -> await(options, follow, operation));
             }
         }
@@ -395,22 +395,17 @@ public final class ProjectCommands {
                                 new Api.RestoreProjectRequest().backup(backup).repository(repository)));
     }
 
-    @Command(
-            name = "delete",
-            description =
-                    "Deletes a project. Its volumes stay unless you ask. Data in an image's VOLUME without a volume is deleted.")
+    @Command(name = "delete", description = "Moves a project to the trash. Its volumes stay unless you ask.")
     void delete(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "PROJECT", description = NAME) String name,
-            @Option(names = "--volumes", description = "Delete its volumes too, with all their data.")
-                    boolean volumes) {
-        confirm.ask("Delete project '%s'".formatted(get(options, name).name()));
-        var client = options.client().confirmingWith(losses -> {
-            options.output().warnOfLosses(losses);
-            confirm.ask("Accept this loss");
-        });
-        await(options, follow, client.delete(ApiRequests.of(ALL, name) + (volumes ? "?volumes=true" : "")));
+            @Option(names = "--volumes", description = "Move its volumes to the trash too.") boolean volumes) {
+
+        await(
+                options,
+                follow,
+                confirm.client(options).delete(ApiRequests.of(ALL, name) + (volumes ? "?volumes=true" : "")));
     }
 }

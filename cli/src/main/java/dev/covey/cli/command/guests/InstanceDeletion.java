@@ -7,6 +7,7 @@ import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.command.WriteHook;
+import dev.covey.cli.output.TrashAdvice;
 import dev.covey.runtime.time.Clock;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -20,14 +21,24 @@ public final class InstanceDeletion implements WriteHook {
     /** A cluster gives its next bastion the same name, so only the id says which instance is meant. */
     private Optional<String> memberId = Optional.empty();
 
+    /** Empty for a member, which does not go to the trash. */
+    private Optional<String> trashedName = Optional.empty();
+
     @Override
     public void before(GlobalOptions options, String name) {
-        memberId = member(options, name).map(Api.Instance::id);
+        Optional<Api.Instance> found = find(options, name);
+        memberId = found.filter(instance -> !instance.cluster().isEmpty()).map(Api.Instance::id);
+        trashedName = found.filter(instance -> instance.cluster().isEmpty()).map(Api.Instance::name);
     }
 
     @Override
     public void deleted(GlobalOptions options, String name, String sentence) {
-        Optional<Api.Instance> member = memberId.flatMap(id -> member(options, id));
+        if (trashedName.isPresent()) {
+            options.output()
+                    .deleted(name, TrashAdvice.deleted("Instance '%s'".formatted(name), "instance", trashedName.get()));
+            return;
+        }
+        Optional<Api.Instance> member = memberId.flatMap(id -> find(options, id));
         String draining = "Instance '%s' is deleted once it has finished its requests.".formatted(name);
         if (member.isPresent() && waitOptions.wait) {
             options.output().note(draining);
@@ -37,10 +48,9 @@ public final class InstanceDeletion implements WriteHook {
         options.output().deleted(name, member.isEmpty() || waitOptions.wait ? sentence : draining);
     }
 
-    private static Optional<Api.Instance> member(GlobalOptions options, String name) {
+    private static Optional<Api.Instance> find(GlobalOptions options, String name) {
         try {
-            return Optional.of(Api.Instance.of(options.client().get(ApiRequests.of("instances", name))))
-                    .filter(instance -> !instance.cluster().isEmpty());
+            return Optional.of(Api.Instance.of(options.client().get(ApiRequests.of("instances", name))));
         } catch (CliException e) {
             // It is gone, or the masters are; the deletion itself reports either.
             return Optional.empty();

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Waits until a worker has applied a change to an instance, and prints the outcome. */
-record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSource clock) {
+public record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSource clock) {
 
     /** Follows the reason why a worker has not applied a change. */
     static final String SAVED = " The change is saved, and takes effect when the worker returns.";
@@ -39,7 +39,7 @@ record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSou
     }
 
     /** Returns the instance once it has settled and meets a condition; throws if it fails. */
-    Api.Instance await(JsonSource written, Predicate<Api.Instance> condition) {
+    public Api.Instance await(JsonSource written, Predicate<Api.Instance> condition) {
         Api.Instance changed = Api.Instance.of(written);
         String name = CellFormatter.text(changed.name());
         Api.Instance now = waitOptions

@@ -72,6 +72,9 @@ public final class SnapshotCommands {
             @Parameters(index = "1", paramLabel = "SNAPSHOT", description = SNAPSHOT) String name) {
         ApiReply started = confirm.client(options).post(one(instance, name) + ":rollback", Json.object());
         follow.awaitResult(options, started, clock, "Rolled back to");
+        if (follow.waitOptions.wait) {
+            options.output().note("The data from before is in the trash. See 'covey trash list'.");
+        }
     }
 
     @Command(name = "delete", description = "Deletes a snapshot of an instance.")

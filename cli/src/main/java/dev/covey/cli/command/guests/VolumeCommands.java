@@ -256,6 +256,9 @@ public final class VolumeCommands {
             @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "The snapshot's name.") String snapshot) {
         ApiReply started = confirm.client(options).post(snapshotPath(name, snapshot) + ":rollback", Json.object());
         follow.awaitResult(options, started, clock, "Rolled back to");
+        if (follow.waitOptions.wait) {
+            options.output().note("The data from before is in the trash. See 'covey trash list'.");
+        }
     }
 
     @Command(name = "delete-snapshot", description = "Deletes a snapshot of a volume.")

@@ -96,6 +96,7 @@ public record GuestView(
      * @param path The mount point in a container, or / for the root disk of a virtual machine.
      * @param bus The bus of a virtual machine's disk, if that is not the machine's usual one.
      * @param serial By which a virtual machine knows the disk, if that is not the volume's name.
+     * @param automatic True if Covey keeps it at a VOLUME of the image, although no setting names it. Otherwise absent.
      */
     public record MountView(
             String id,
@@ -104,7 +105,8 @@ public record GuestView(
             long bytes,
             boolean readOnly,
             @OmittedIfEmpty Optional<DiskBus> bus,
-            @OmittedIfEmpty Optional<String> serial) {
+            @OmittedIfEmpty Optional<String> serial,
+            @OmittedIfEmpty Optional<Boolean> automatic) {
         /** Returns the volumes of an instance, or of an elastic cluster's template. */
         public static List<MountView> of(InstanceSpec spec, Resources resources) {
             return spec.onWorker().stream()
@@ -120,7 +122,8 @@ public record GuestView(
                                             .orElse(volume.spec().bytes()),
                                     mount.readOnly(),
                                     mount.bus(),
-                                    Optional.of(mount.serial()).filter(serial -> !serial.isEmpty())))
+                                    Optional.of(mount.serial()).filter(serial -> !serial.isEmpty()),
+                                    Optional.of(true).filter(_ -> mount.automatic())))
                             .stream())
                     .toList();
         }

@@ -9,6 +9,7 @@ import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.model.guests.storage.VolumeSpec;
@@ -16,6 +17,7 @@ import dev.covey.model.guests.storage.VolumeStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A volume as the API returns it.
@@ -28,6 +30,7 @@ import java.util.Optional;
  * @param instance Id of the instance that it is attached to; empty for none.
  * @param path The mount point in a container, or / for the root disk of a virtual machine.
  * @param sharedWith Names of the other containers that mount it. Absent if there are none.
+ * @param automatic True if it is mounted only because an image has a VOLUME. Otherwise absent.
  * @param holdsData Whether anything can have been written to it.
  * @param replication Absent unless it is replicated.
  * @param snapshots Oldest first.
@@ -44,6 +47,7 @@ public record VolumeView(
         String instanceName,
         String path,
         @OmittedIfEmpty Optional<List<String>> sharedWith,
+        @OmittedIfEmpty Optional<Boolean> automatic,
         boolean holdsData,
         Optional<ReplicationView> replication,
         List<SnapshotView> snapshots,
@@ -121,6 +125,7 @@ public record VolumeView(
                 context.name(GuestKinds.INSTANCE, spec.instance()),
                 path,
                 Optional.of(others).filter(names -> !names.isEmpty()),
+                Optional.of(true).filter(_ -> isAutomatic(volume, context)),
                 spec.holdsData(),
                 spec.replication().map(replication -> replication(volume, replication, context)),
                 volume.liveSnapshots().stream()
@@ -143,6 +148,19 @@ public record VolumeView(
                                         volume.isUnverified(context.resources().view())
                                                 ? VolumeObstacle.RESTORE
                                                 : VolumeObstacle.OLD_REPLICA)));
+    }
+
+    private static boolean isAutomatic(PlacedVolume volume, ViewContext context) {
+        Stream<WorkerInstanceSpec> singles = volume.users(context.resources()).stream()
+                .map(Resource::spec)
+                .filter(spec -> spec.owner().isEmpty());
+        Stream<WorkerInstanceSpec> templates = volume.services(context.resources()).stream()
+                .flatMap(service -> service.spec().definition().member().onWorker().stream());
+        List<VolumeMount> mounts = Stream.concat(singles, templates)
+                .flatMap(spec -> spec.options().volumes().stream())
+                .filter(mount -> mount.volume().equals(volume.id()))
+                .toList();
+        return !mounts.isEmpty() && mounts.stream().allMatch(VolumeMount::automatic);
     }
 
     private static ReplicationView replication(
