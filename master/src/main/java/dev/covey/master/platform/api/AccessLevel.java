@@ -17,6 +17,8 @@ public enum AccessLevel {
     SUPPORT,
     /** The roles operator and admin. */
     OPERATOR,
+    /** The roles support, operator and admin. The endpoint decides by what a request is about. */
+    WRITER,
     /** The role admin. */
     ADMIN;
 
@@ -24,9 +26,14 @@ public enum AccessLevel {
     public AccessRole role() {
         return switch (this) {
             case PUBLIC, OWN, MEMBER, VIEWER -> AccessRole.VIEWER;
-            case SUPPORT -> AccessRole.SUPPORT;
+            case SUPPORT, WRITER -> AccessRole.SUPPORT;
             case OPERATOR -> AccessRole.OPERATOR;
             case ADMIN -> AccessRole.ADMIN;
         };
+    }
+
+    /** The same for a caller with this role. */
+    public AccessRole roleFor(AccessRole caller) {
+        return this == WRITER && caller == AccessRole.OPERATOR ? caller : role();
     }
 }

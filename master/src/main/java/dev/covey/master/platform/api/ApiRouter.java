@@ -144,7 +144,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
             ApiEndpoint endpoint = routes.lookup(request.method(), segments)
                     .orElseThrow(HttpErrors::noSuchPath)
                     .value();
-            caller.actor().require(endpoint.access().role());
+            caller.actor().require(endpoint.access().roleFor(caller.actor().permission()));
             endpoint.checkScope(request, caller.actor());
         }
         return whileAuthorized(call, delegates.clusterForwarder().forward(call, cluster));
@@ -238,7 +238,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         request.markAuthenticated();
         caller.session().filter(_ -> access != AccessLevel.OWN).ifPresent(ApiRouter::requireSetUp);
         if (!(resellers && caller.actor().isReseller())) {
-            caller.actor().require(access.role());
+            caller.actor().require(access.roleFor(caller.actor().permission()));
         }
         return Optional.of(caller);
     }

@@ -101,7 +101,7 @@ public final class TrashEndpoints {
                 ApiEndpoint.writes(
                                 RequestMethod.POST,
                                 ALL + "/{entry}:restore",
-                                AccessLevel.SUPPORT,
+                                AccessLevel.WRITER,
                                 EndpointDoc.takes(
                                         TAG,
                                         "Restores an entry, or the newest one with a name. It needs the role that can create its content.",

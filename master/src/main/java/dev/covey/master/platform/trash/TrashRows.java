@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The rows that belong to entries of the trash. The copy of a row is {@code t/KEY/ENTRY}, in the format of the
+ * The rows that belong to entries of the trash. The copy of a row is {@code trash/KEY/ENTRY}, in the format of the
  * original. For a row that stays where it is, that copy is empty.
  */
 public final class TrashRows {
     /** The prefix of all copies. */
-    public static final String PREFIX = "t/";
+    public static final String PREFIX = "trash/";
 
     private TrashRows() {}
 

@@ -11,6 +11,7 @@ import dev.covey.master.vpn.limits.UserOwnership;
 import dev.covey.model.Key;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.TrashSpec;
+import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.VpnKinds;
@@ -23,9 +24,13 @@ public record UserRestorer() implements TrashRestorer {
         return entry.isOf(VpnKinds.USER);
     }
 
-    /** The endpoint admits the roles that write users, and a reseller finds only their own entries. */
+    /** A reseller finds only their own entries. */
     @Override
-    public void requireRole(CommandActor actor) {}
+    public void requireRole(CommandActor actor) {
+        if (!actor.isReseller()) {
+            actor.require(AccessRole.SUPPORT);
+        }
+    }
 
     @Override
     public Key restore(TrashRestore restore) {

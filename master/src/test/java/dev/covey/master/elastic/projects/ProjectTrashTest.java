@@ -36,8 +36,9 @@ final class ProjectTrashTest {
     private void deleteAll() {
         ProjectSpec owned = cluster.project("shop");
         cluster.delete("shop", true);
-        owned.secrets().forEach(id -> cluster.write("DELETE secrets/" + id));
-        cluster.write("DELETE networks/" + owned.network());
+        Stream.concat(owned.secrets().stream().map("secrets/"::concat), Stream.of("networks/" + owned.network()))
+                .forEach(path ->
+                        assertThat(cluster.root.send("DELETE " + path).status()).isEqualTo(204));
     }
 
     @Test

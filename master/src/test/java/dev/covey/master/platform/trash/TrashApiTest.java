@@ -11,6 +11,7 @@ import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +60,7 @@ final class TrashApiTest {
     void aUserHasNoAccessThereAndReturnsWithTheSameUrlAndUsage() {
         long number = ok(root, "POST users {'name': 'ada'}").path("number").asLong();
         seed.commit(new TransactionBuilder(fixture.store.view()).put(new UsageCounter(1, 2, 3000).put(number)));
-        String url = ok(root, "GET users/ada/link").path("subscription").asString();
+        String url = ok(root, "GET users/ada/link").path("subscriptionUrl").asString();
 
         ok(root, "DELETE users/ada");
         assertThat(fetch(url)).isEqualTo(404);
@@ -165,6 +166,9 @@ final class TrashApiTest {
                         .send("POST trash/other:restore {}")
                         .status())
                 .isEqualTo(403);
+        TestApiClient otto = as("otto", AccessRole.OPERATOR);
+        assertThat(otto.send("POST trash/other:restore {}").status()).isEqualTo(403);
+        ok(otto, "POST trash/data:restore {}");
         ok(rita, "POST trash/hers:restore {}");
         assertThat(ok(rita, "GET users").path("items")).hasSize(1);
     }
