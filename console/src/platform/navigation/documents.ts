@@ -22,8 +22,9 @@ const GUIDES = new Map([
   ["secrets", "docs/secrets.md"],
   ["servers", "docs/servers.md"],
   ["services", "docs/applications.md"],
+  ["trash", "docs/data.md#the-trash"],
   ["users", "docs/users.md"],
-  ["volumes", "docs/guests.md#keep-data-in-a-volume"],
+  ["volumes", "docs/data.md#volumes"],
 ]);
 
 /** Where the master serves a document. */
