@@ -95,6 +95,10 @@ public final class TrashedServices implements TrashRestorer {
         ElasticSpec spec = saved.spec().definition();
         // A secret's new value makes a new version, as it would have for a service that exists.
         InstanceSpec current = SecretBindings.current(restore.resources(), spec.member());
+        restore.savedRow(ElasticState.row(saved.id()))
+                .ifPresent(row -> restore.write(builder -> builder.put(
+                        ElasticState.row(saved.id()),
+                        row.decode(ElasticState.class).restored())));
         restore.putBack(
                 saved,
                 name,

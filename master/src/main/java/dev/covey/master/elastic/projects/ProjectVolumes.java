@@ -162,6 +162,7 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
                 .filter(id -> !named.contains(id))
                 .findFirst()
                 .flatMap(id -> resources.get(GuestKinds.VOLUME, id));
+        automatic.ifPresent(found -> requireInPool(volume, found));
         automatic
                 .filter(found -> !found.name().equals(nameOf(target.name(), volume)))
                 .ifPresent(found -> changes.write(builder -> builder.update(
@@ -171,6 +172,20 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
                                 .next(),
                         found.spec())));
         return automatic.map(found -> resources.require(GuestKinds.VOLUME, found.id()));
+    }
+
+    private void requireInPool(VolumeDefinition volume, Resource<VolumeSpec, VolumeStatus> automatic) {
+        String pool = volume.settings().path("pool").asString("");
+        if (!pool.isEmpty()
+                && !changes.resources()
+                        .find(GuestKinds.POOL, pool)
+                        .id()
+                        .equals(automatic.spec().pool())) {
+            throw CommandPreconditions.conflict(
+                    "other_pool",
+                    "The data at its path is in volume '%s', which cannot move to pool '%s'. Leave out the pool."
+                            .formatted(automatic.name(), pool));
+        }
     }
 
     private Optional<String> automaticAt(String service, String path) {

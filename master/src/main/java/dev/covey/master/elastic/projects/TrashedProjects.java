@@ -18,6 +18,7 @@ import dev.covey.model.Key;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.elastic.ElasticKinds;
@@ -109,7 +110,10 @@ public final class TrashedProjects implements TrashRestorer {
      */
     static ProjectSpec inheritance(Resources resources, String name) {
         return predecessor(resources, name)
-                .filter(entry -> TrashRows.expiry(resources, entry).isEmpty())
+                .filter(entry -> entry.spec().awaits().stream()
+                        .flatMap(key -> KindCatalog.parseKey(key).stream())
+                        .flatMap(key -> resources.get(GuestKinds.VOLUME, key.id()).stream())
+                        .anyMatch(volume -> !volume.spec().inTrash()))
                 .map(entry -> {
                     ProjectSpec old = TrashRows.saved(resources.view(), entry, ElasticKinds.PROJECT)
                             .getFirst()

@@ -194,6 +194,17 @@ public record ElasticState(
         return with().size(decision.to()).decisions(kept).build();
     }
 
+    /** Returns a copy for a service that is back from the trash, and has no instance yet. */
+    public ElasticState restored() {
+        return with().status(new ClusterStatus(ClusterStatus.State.PROVISIONING, "It was just restored.", List.of()))
+                .healthy(0)
+                .seen(Map.of())
+                .leaving(Map.of())
+                .progress(Optional.empty())
+                .nextRun(Optional.empty())
+                .build();
+    }
+
     /** Returns a copy that records the roll-back of a version. */
     public ElasticState rolledBack(int version, Refusal why) {
         return with().refused(version).refusal(Optional.of(why)).build();

@@ -6,6 +6,7 @@ import dev.covey.master.platform.dispatch.AssignmentSource;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.ObservedStatusRows;
 import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.guests.GuestKinds;
@@ -28,6 +29,19 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
     @Override
     public Kind kind() {
         return GuestKinds.INSTANCE;
+    }
+
+    @Override
+    public List<String> watched() {
+        return List.of(Key.specPrefix(kind()), Key.statusPrefix(kind()), FeatureLevel.ROW);
+    }
+
+    /** The feature level decides whether a worker waits for a container's automatic volumes. */
+    @Override
+    public void changed(Resources resources, List<String> rows) {
+        if (rows.contains(FeatureLevel.ROW)) {
+            context.assignments().reloadAll(resources, kind());
+        }
     }
 
     @Override

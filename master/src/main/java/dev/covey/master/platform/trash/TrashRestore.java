@@ -14,6 +14,7 @@ import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.TrashSpec;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +99,11 @@ public final class TrashRestore extends CommandSequence {
                 .filter(row -> wanted.test(row) && view.get(row).isEmpty())
                 .forEach(row -> view.get(TrashRows.copy(row, entry.id()))
                         .ifPresent(copy -> builder.expectAbsent(row).put(row, copy.value()))));
+    }
+
+    /** Returns the entry's copy of a row. */
+    public Optional<StoreRow> savedRow(String row) {
+        return resources().view().get(TrashRows.copy(row, entry.id()));
     }
 
     /** Tells the caller what is not as it was. */
