@@ -33,7 +33,7 @@ final class FileWritesTest {
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory
                     HostMonitor ConfinedDisk IdentityEraser OutgoingUpdate
                     DiskWatchdog SqliteReader ImportProcess IsolatedReader LocalWorkloads DiskReserve
-                    FolderArchive ImageBuilder LocalProject OpenDisk SourceHost VlanTagging
+                    FolderArchive ImageBuilder LocalProject OpenDisk SourceHost VlanTagging TarPipes
                     """,
             "sockets, locks, logs and other files that end with a process",
             """

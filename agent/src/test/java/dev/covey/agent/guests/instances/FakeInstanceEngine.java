@@ -1,15 +1,19 @@
 package dev.covey.agent.guests.instances;
 
 import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.TrashedRootItem;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Behaves as Podman would, as far as the reconciler can tell. For one thread. */
-final class FakeInstanceEngine implements InstanceEngine, ImageFetcher {
+final class FakeInstanceEngine implements InstanceEngine, ImageFetcher, RootTrash {
     final Map<String, Container> containers = new HashMap<>();
     final Set<String> images = new HashSet<>();
     boolean delivered;
@@ -20,6 +24,9 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher {
     Optional<InstanceItem> newer = Optional.empty();
     InstanceItem updated = InstanceItem.getDefaultInstance();
     long written;
+    final Set<String> retired = new HashSet<>();
+    ImageVolumes imageVolumes = ImageVolumes.NONE;
+    OptionalLong movableBytes = OptionalLong.of(0);
 
     boolean runs() {
         return containers.getOrDefault("a", new Container("c", false, 0)).running();
@@ -87,7 +94,7 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher {
 
     @Override
     public void create(InstanceItem instance) {
-        containers.put(instance.getId(), new Container("c", false, 0));
+        containers.put(instance.getId(), new Container("c", false, 0).declaring(imageVolumes));
     }
 
     @Override
@@ -121,4 +128,35 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher {
 
     @Override
     public void keepOnly(Set<String> digests) {}
+
+    @Override
+    public OptionalLong movableBytes(String instance) {
+        return movableBytes;
+    }
+
+    @Override
+    public Optional<RootTrash> trash() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public void keep(List<TrashedRootItem> roots, long incarnation) {}
+
+    @Override
+    public void eraseOthers(Collection<InstanceItem> assigned) {}
+
+    @Override
+    public void retire(String instance) {
+        retired.add(instance);
+    }
+
+    @Override
+    public long bytes(TrashedRootItem root) {
+        return written;
+    }
+
+    @Override
+    public boolean isDiskFull() {
+        return false;
+    }
 }

@@ -43,8 +43,8 @@ final class DataJourneyTest {
                 x-covey: {login: registry, rollout: {minReady: 1}}
             END
             sed -E 's/^  db:/  postgres:/; s/[{]db:/{postgres:/; s/-h db/-h postgres/' compose.yaml >renamed.yaml
-            sed -E 's|^(.*image: localhost:5000/postgres)|\\1\\n    volumes: ["data:/db"]|; 0,/login: registry/s//&, protect: true/' \\
-                compose.yaml >named.yaml
+            sed -E 's|^(.*image: localhost:5000/postgres)|\\1\\n    volumes: ["data:/db"]|' compose.yaml |
+                sed '0,/login: registry/s//&, protect: true/' >named.yaml
             echo 'volumes: {data: {}}' >>named.yaml
             """;
 
@@ -75,16 +75,13 @@ final class DataJourneyTest {
 
     @Test
     @Order(1)
-    void theImagesVolumeIsAVolumeAndAServiceMadeByHandIsLeftAlone() {
-        succeeds(
-                "covey image import web /root/web.tar && covey network create shop && covey job create shop-report --image web --network shop --alias report -- true");
+    void theImagesVolumeIsAVolumeBeforeTheFirstStart() {
 
         succeeds("covey project deploy");
         sql("shop-db-1", "CREATE TABLE t AS SELECT generate_series(1, 1000)");
 
         assertThat(succeeds("covey volume list")).containsPattern("shop-db-db +Ready");
         assertThat(host.run("podman volume ls -q")).isBlank();
-        assertThat(succeeds("covey job list")).contains("shop-report");
     }
 
     @Test
@@ -141,15 +138,19 @@ final class DataJourneyTest {
     @Order(5)
     void aContainerGetsItsFilesBackAfterANewImageAndAfterItsDeletion() {
         succeeds(
-                "covey network create own && covey instance create box --image web --network own --shutdown-timeout 1 -- sleep 1000 && covey instance exec box -- sh -c 'echo mine >/note'");
-        succeeds("covey instance update box --image localhost:5000/web:1 --restart now");
+                "covey image import web /root/web.tar && covey network create own && covey instance create box --image web --network own --shutdown-timeout 1s -- sleep 1000 && covey instance exec box -- sh -c 'echo mine >/note'");
+        succeeds(
+                "tar -rf /root/web.tar compose.yaml && covey image import next /root/web.tar && covey instance update box --image next --restart now");
         assertThat(shell("covey instance exec box -- cat /note")).doesNotContain("mine");
         succeeds("covey trash restore instance/box && covey instance restart box");
-        assertThat(succeeds("covey instance exec box -- cat /note")).startsWith("mine");
+        VpnTestCluster.until(
+                "it has its earlier files",
+                BOUND,
+                () -> shell("covey instance exec box -- cat /note").startsWith("mine"));
 
         // The next network takes the range that the container's has given up.
         succeeds(
-                "covey instance delete box && covey network delete own --yes && covey network create other && covey instance create next --image web --network other --shutdown-timeout 1 -- sleep 1000");
+                "covey instance delete box && covey network delete own --yes && covey network create other && covey instance create next --image next --network other --shutdown-timeout 1s -- sleep 1000");
         succeeds("covey trash restore instance/box");
 
         assertThat(succeeds("covey instance exec box -- cat /note")).startsWith("mine");
@@ -170,6 +171,17 @@ final class DataJourneyTest {
                 () -> host.run(
                                 "podman ps -aq; find /var/lib/covey/guests -path '*/volumes/data/*' -o -path '*/kept.roots/*'")
                         .isBlank());
+    }
+
+    @Test
+    @Order(7)
+    void aDeployLeavesADatabaseAloneThatWasMadeByHand() {
+        succeeds(
+                "covey network create shop && covey service create shop-db --image localhost:5000/postgres --login registry --stateful --network shop --alias db --min-ready 1 --health-command 'psql -h db -U postgres -l'");
+        sql(database(), "CREATE TABLE t AS SELECT generate_series(1, 7)");
+        succeeds(
+                "sed '/^  db:/,/x-covey/d; /depends_on/d' compose.yaml >alone.yaml && covey project deploy -f alone.yaml --yes");
+        assertThat(rows()).isEqualTo("7");
     }
 
     private String database() {

@@ -151,16 +151,16 @@ public final class TrashSpaceController implements Controller {
     }
 
     private static Stream<Share> shares(Resources resources, PlacedVolume volume) {
-        List<String> whole =
+        List<String> entries =
                 volume.spec().trashed().map(VolumeSpec.Trashed::entry).stream().toList();
         List<String> all = Stream.concat(
-                        whole.stream(), volume.snapshots().stream().flatMap(snapshot -> snapshot.trash().stream()))
+                        entries.stream(), volume.snapshots().stream().flatMap(snapshot -> snapshot.trash().stream()))
                 .toList();
         return all.isEmpty()
                 ? Stream.empty()
                 : Stream.concat(
                         volume.report(resources.view()).stream().flatMap(copy -> shares(volume, copy, all)),
-                        volume.replicaReport(resources.view()).stream().flatMap(copy -> shares(volume, copy, whole)));
+                        volume.replicaReport(resources.view()).stream().flatMap(copy -> shares(volume, copy, entries)));
     }
 
     private static Stream<Share> shares(PlacedVolume volume, ObservedVolume copy, List<String> entries) {
