@@ -52,6 +52,9 @@ final class ChaosCheckersTest {
         "SHUTDOWN:w1, 110, w2, 130, 26, 'synced 110 on w1, and found 84 on w2'",
         "EVACUATION:w1, 110, w2, 130, 1, lines were lost",
         "EVACUATION:w2, 110, w1, 130, 0, It was stopped",
+        "SINGLETON_IN_TRASH:w1, 110, w1, 130, 0,",
+        "SINGLETON_IN_TRASH:w1, 110, w1, 130, 1, lines were lost",
+        "USERS_IN_TRASH:w1, 110, w1, 130, 0, It was stopped",
         "MAINTENANCE:w1, 110, w1, 130, 0, It was stopped",
         "MAINTENANCE, 110, w1, 130, 0, It was stopped",
         "POWER_CUT:w1, 110, w2, 130, 60,",
@@ -97,6 +100,9 @@ final class ChaosCheckersTest {
         "AGENT_FAULT:w1 AGENT_FAULT:w2, false, 101, 1, failed",
         "POWER_CUT:w1, true, 150, 9,",
         "SHUTDOWN:w1, true, 150, 9,",
+        "USERS_IN_TRASH:w1, true, 150, 9,",
+        "USERS_IN_TRASH:w1, false, 150, 1, failed",
+        "SINGLETON_IN_TRASH:w1, true, 150, 1, failed",
         "POWER_CUT:w2, true, 101, 1, failed",
         "MAINTENANCE:w1, true, 101, 1, failed"
     })

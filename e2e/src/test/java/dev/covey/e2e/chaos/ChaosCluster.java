@@ -103,6 +103,20 @@ final class ChaosCluster {
         joinAll(nodes.subList(1, nodes.size()));
     }
 
+    /** Gives the cluster all features, without which it deletes no container. */
+    void finalizeUpgrade() {
+        if (mayUpgrade) {
+            await("the upgrade is finalized", () -> covey("upgrade finalize --yes"));
+        }
+    }
+
+    /** Returns the names of the entries in the trash. */
+    List<String> trash() {
+        return list("trash").stream()
+                .map(entry -> entry.path("name").asString())
+                .toList();
+    }
+
     /** Joins machines without a node, side by side, and waits until three masters vote. */
     void joinAll(List<LabHost> hosts) {
         List<RunningProcess> joins = hosts.stream().map(this::startJoin).toList();

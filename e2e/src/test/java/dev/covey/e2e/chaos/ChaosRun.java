@@ -69,7 +69,9 @@ final class ChaosRun {
         ticking = false;
         tickers.forEach(ChaosRun::join);
         if (started) {
+            attempt("finalize", cluster::finalizeUpgrade);
             inParallel(workloads, workload -> attempt(name(workload), () -> workload.finish(timeline)));
+            attempt("trash", () -> cluster.covey("trash empty --forever"));
             inParallel(cluster.nodes, node -> attempt("leftovers", () -> LeftoverCheck.awaitNone(cluster, node)));
         }
         return findings();

@@ -32,7 +32,7 @@ final class ChaosScheduleTest {
 
     @Test
     void stepsOverlapButNeverTwoKindsOfMaintenance() {
-        List<List<StepKind>> pairs = draw(1, 1000).stream()
+        List<List<StepKind>> pairs = draw(1, 20_000).stream()
                 .filter(round -> round.size() == 2)
                 .map(round -> round.stream().map(each -> each.step().kind()).toList())
                 .toList();

@@ -25,7 +25,13 @@ record ChaosStep(
     }
 
     static List<ChaosStep> all() {
-        return Stream.of(OperationSteps.ALL, MembershipSteps.ALL, FaultSteps.ALL, HostileSteps.ALL, BlackoutSteps.ALL)
+        return Stream.of(
+                        OperationSteps.ALL,
+                        TrashSteps.ALL,
+                        MembershipSteps.ALL,
+                        FaultSteps.ALL,
+                        HostileSteps.ALL,
+                        BlackoutSteps.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

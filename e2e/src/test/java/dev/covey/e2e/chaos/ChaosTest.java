@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,9 @@ final class ChaosTest {
     private static final String SHORT_RUN = "kill:w1+kill:w2,drain:w1,resize+systemd-reload@3,flush-firewall:w1,"
             + "hostile-container:w1,hostile-user:w1+hung-program:w2,rollout,power-cut:holder";
 
+    /** These delete a single container, which is refused at the previous release's feature level. */
+    private static final Set<String> NEED_ALL_FEATURES = Set.of("hostile-container", "trash-singleton");
+
     @Test
     void theClusterKeepsItsPromisesThroughOperationsAndFaults(@TempDir Path folder) {
         long seed = Long.getLong("covey.seed", 1);
@@ -35,7 +39,9 @@ final class ChaosTest {
                 : System.getProperty("covey.steps", SHORT_RUN).contains("upgrade");
 
         List<ChaosStep> steps = ChaosStep.all().stream()
-                .filter(step -> mayUpgrade || !step.name().equals("upgrade"))
+                .filter(step -> mayUpgrade
+                        ? !NEED_ALL_FEATURES.contains(step.name())
+                        : !step.name().equals("upgrade"))
                 .toList();
         Supplier<Optional<List<ScheduledStep>>> rounds = rounds(new ChaosSchedule(steps, seed));
         TestMachines.needPodman();

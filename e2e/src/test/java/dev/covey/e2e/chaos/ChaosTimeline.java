@@ -44,7 +44,12 @@ final class ChaosTimeline {
 
     /** A step without a target, such as an upgrade, takes each node out of service in turn. */
     private static boolean alsoRemoves(TimelineEntry fault, TimelineEntry other) {
-        return !other.is(StepKind.CHANGE, StepKind.RULES_FLUSHED, StepKind.HOSTILE)
+        return !other.is(
+                        StepKind.CHANGE,
+                        StepKind.RULES_FLUSHED,
+                        StepKind.HOSTILE,
+                        StepKind.SINGLETON_IN_TRASH,
+                        StepKind.USERS_IN_TRASH)
                 && !other.node().equals(fault.node())
                 && (other.master() == fault.master() || other.node().isEmpty());
     }

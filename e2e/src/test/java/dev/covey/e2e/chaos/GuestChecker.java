@@ -10,8 +10,8 @@ final class GuestChecker {
     private GuestChecker() {}
 
     /**
-     * A singleton never runs twice. It stops only to move, after a fault on its worker, or without a quorum. It loses
-     * data only in a failover after such a fault, and then at most {@code lossLimitSeconds} of it.
+     * A singleton never runs twice. It stops only to move, in the trash, after a fault on its worker, or without a
+     * quorum. It loses data only in a failover after such a fault, and then at most {@code lossLimitSeconds} of it.
      */
     static List<ChaosFinding> singleton(List<GuestRun> runs, double lossLimitSeconds, ChaosTimeline timeline) {
         List<ChaosFinding> findings = new ArrayList<>();
@@ -25,9 +25,10 @@ final class GuestChecker {
             }
             List<TimelineEntry> causes = causes(before, after, timeline);
             boolean fault = causes.stream().anyMatch(cause -> cause.kind().isFault() && !cause.is(StepKind.BLACKOUT));
-            boolean moved = causes.stream()
-                    .anyMatch(cause -> cause.is(StepKind.EVACUATION, StepKind.SHUTDOWN, StepKind.REMOVAL));
-            if (!fault && !moved && !timeline.mayLackQuorum(before.syncedUpTo(), after.started())) {
+            boolean planned = causes.stream()
+                    .anyMatch(cause -> cause.is(
+                            StepKind.EVACUATION, StepKind.SHUTDOWN, StepKind.REMOVAL, StepKind.SINGLETON_IN_TRASH));
+            if (!fault && !planned && !timeline.mayLackQuorum(before.syncedUpTo(), after.started())) {
                 report.accept(interruption(before, after));
             }
             double lostSeconds = before.syncedUpTo() - after.foundUpTo();

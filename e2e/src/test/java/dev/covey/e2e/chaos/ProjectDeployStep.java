@@ -39,7 +39,7 @@ final class ProjectDeployStep {
     private ProjectDeployStep() {}
 
     /** It deploys both versions, so that any master can repeat the first without the files. */
-    private static void create(StepContext step) {
+    static void create(StepContext step) {
         LabHost master = step.cluster.master();
         PodmanSetup.image(master, "/root/notes.tar");
         master.run(FILES);
@@ -53,7 +53,7 @@ final class ProjectDeployStep {
         step.cluster.coveySlowly("project rollback notes");
     }
 
-    private static void checkAndDelete(StepContext step) {
+    static void checkAndDelete(StepContext step) {
         ChaosCluster cluster = step.cluster;
         step.attempt(() -> cluster.await("the project runs one version and has its data", () -> {
             assertThat(cluster.api("projects/notes").path("state").asString()).isEqualTo("Active");
@@ -69,6 +69,8 @@ final class ProjectDeployStep {
                         .contains("runs %s after one".formatted(version), "two");
             }
         }));
-        cluster.await("the project is deleted", () -> cluster.coveySlowly("project delete notes --volumes --yes"));
+        cluster.await("the project is deleted", () -> cluster.coveySlowly("project delete notes --volumes"));
+        // The previous release, to which a later step may go back, would show its volumes as ordinary ones.
+        cluster.await("the project is erased", () -> cluster.covey("trash empty project/notes --forever"));
     }
 }

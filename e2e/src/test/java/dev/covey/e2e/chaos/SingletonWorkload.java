@@ -23,7 +23,7 @@ final class SingletonWorkload implements ChaosWorkload {
     static final String INSTANCE = "db";
     static final String VOLUME = "ledger";
 
-    private static final List<String> VOLUMES = List.of(VOLUME, "wal");
+    static final List<String> VOLUMES = List.of(VOLUME, "wal");
 
     /** The default limit for an interval of up to a minute. */
     private static final double LOSS_LIMIT_SECONDS = 120;
@@ -180,16 +180,24 @@ final class SingletonWorkload implements ChaosWorkload {
         cluster.log("the database has passed pg_amcheck");
     }
 
-    /** Checks a database that has started again, and deletes the disks that failovers have left. */
+    /** Checks a database that has started again, and erases the disks that failovers have left. */
     @Override
     public void afterRecovery(ChaosTimeline timeline) {
         if (runs.size() > Math.max(1, checkedRuns)) {
             checkData();
         }
+        // The previous release leaves them as ordinary volumes.
         cluster.list("volumes").stream()
                 .map(volume -> volume.path("name").asString())
-                .filter(name -> name.contains("-before-") && VOLUMES.stream().anyMatch(name::startsWith))
-                .forEach(name -> cluster.covey("volume delete %s --yes".formatted(name)));
+                .filter(SingletonWorkload::isLeftByFailover)
+                .forEach(name -> cluster.covey("volume delete " + name));
+        cluster.trash().stream()
+                .filter(SingletonWorkload::isLeftByFailover)
+                .forEach(name -> cluster.covey("trash empty %s --forever".formatted(name)));
+    }
+
+    private static boolean isLeftByFailover(String volume) {
+        return volume.contains("-before-") && VOLUMES.stream().anyMatch(volume::startsWith);
     }
 
     @Override

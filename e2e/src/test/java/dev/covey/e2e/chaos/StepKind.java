@@ -29,6 +29,10 @@ enum StepKind {
     RULES_FLUSHED,
     /** A container, a user or a program on the target misbehaves. No other workload may notice. */
     HOSTILE,
+    /** The singleton on the target goes to the trash and returns. It stops, and must lose nothing. */
+    SINGLETON_IN_TRASH,
+    /** The users of the VPN on the target go to the trash and return. Their requests fail meanwhile. */
+    USERS_IN_TRASH,
     /** All machines are off at once. Further entries say how each went down. */
     BLACKOUT,
     /** All masters are lost, and the cluster is restored from a backup. */
@@ -36,7 +40,16 @@ enum StepKind {
 
     boolean isFault() {
         return switch (this) {
-            case CHANGE, MAINTENANCE, EVACUATION, SHUTDOWN, SWAP, REMOVAL, RULES_FLUSHED, HOSTILE -> false;
+            case CHANGE,
+                    MAINTENANCE,
+                    EVACUATION,
+                    SHUTDOWN,
+                    SWAP,
+                    REMOVAL,
+                    RULES_FLUSHED,
+                    HOSTILE,
+                    SINGLETON_IN_TRASH,
+                    USERS_IN_TRASH -> false;
             case AGENT_FAULT, POWER_CUT, PARTITION, FULL_DISK, BLACKOUT, RESTORE -> true;
         };
     }

@@ -32,18 +32,17 @@ final class TrafficChecker {
         Map<TimelineEntry, Integer> lostWithPower = new HashMap<>();
         List<ChaosFinding> findings = new ArrayList<>();
         for (Failure failure : failures) {
-            if (failure.vpn
-                    ? !endedWithServer(failure, vpnServer, timeline)
-                    : !excused(failure, lostWithPower, timeline)) {
+            if (failure.vpn ? !vpnWasAway(failure, vpnServer, timeline) : !excused(failure, lostWithPower, timeline)) {
                 findings.add(new ChaosFinding(failure.end, failure.vpn ? "VPN" : "site", failure.text));
             }
         }
         return ChaosFinding.condense(findings.stream(), timeline);
     }
 
-    private static boolean endedWithServer(Failure failure, String server, ChaosTimeline timeline) {
+    private static boolean vpnWasAway(Failure failure, String server, ChaosTimeline timeline) {
         return timeline.during(failure.earliestCause(), failure.end)
-                .anyMatch(entry -> entry.node().equals(server) && entry.is(StepKind.POWER_CUT, StepKind.SHUTDOWN));
+                .anyMatch(entry -> entry.node().equals(server)
+                        && entry.is(StepKind.POWER_CUT, StepKind.SHUTDOWN, StepKind.USERS_IN_TRASH));
     }
 
     private static boolean excused(Failure failure, Map<TimelineEntry, Integer> lostWithPower, ChaosTimeline timeline) {
