@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.acceptance.CountingWriter;
 import dev.covey.e2e.acceptance.EveryKind;
+import dev.covey.e2e.acceptance.PodmanSetup;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.acceptance.TrafficClient;
 import dev.covey.e2e.acceptance.TrafficLab;
 import dev.covey.e2e.acceptance.UpgradeLab;
+import dev.covey.e2e.lab.HostCondition;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.master.platform.version.FeatureLevel;
@@ -31,11 +33,24 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Three masters and two workers with every kind of resource go from the previous release to this build and back, while
  * clients write, download through the VPN and send HTTP requests. A volume is replicated at each step, and both
- * versions deploy one Compose project.
+ * versions deploy one Compose project. At the end, the data of each {@code VOLUME} moves into a volume.
  */
 @Tag("acceptance")
 @Tag("long")
 final class UpgradeUnderLoadTest {
+
+    /** Lets the first copy into a volume write and sync a part of its files, and then hang. */
+    private static final String HANGING_TAR = """
+            cat >/usr/local/sbin/tar <<'END'
+            #!/bin/sh
+            case "$*" in *-xpf*)
+                if rm /run/hang 2>/dev/null; then head -c 4000000 | /usr/bin/tar "$@"; sync; exec sleep 4321; fi
+            esac
+            exec /usr/bin/tar "$@"
+            END
+            chmod +x /usr/local/sbin/tar; : >/run/hang; sync -f /
+            """;
+
     @Test
     void anUpgradeUnderLoadLosesNothingAndDropsNoConnection(@TempDir Path folder) {
         TestMachines.needPodman();
@@ -46,6 +61,45 @@ final class UpgradeUnderLoadTest {
     void soDoesAnUpgradeOfEachNodeByHand(@TempDir Path folder) {
         TestMachines.needPodman();
         TestMachines.play(machines -> new Run(machines, folder).play(Run::nodeByNode));
+    }
+
+    /** It has no clients, because a power cut fails their requests. */
+    @Test
+    void aPowerCutWhileDataMovesIntoVolumesLosesNothing(@TempDir Path folder) {
+        TestMachines.needPodman();
+        TestMachines.play(machines -> {
+            UpgradeLab lab = new UpgradeLab(machines, folder);
+            Path first = lab.releasePrevious("");
+            lab.release(NEXT, "");
+            LabHost master = machines.host("master", 1);
+            LabHost worker = machines.host("one", 2, HostCondition.VOLATILE_DISK);
+            worker.startSystemd();
+            PodmanSetup.prepare(worker);
+            for (LabHost host : List.of(master, worker)) {
+                lab.install(host, first);
+                lab.offerReleases(host);
+            }
+            lab.create(master);
+            lab.join(worker, "worker");
+            new UpgradedProject(lab, master, List.of(worker)).create();
+            var data = new UpgradedData(lab, master, List.of(worker));
+            data.create();
+            lab.run(master, "covey upgrade --from /srv/covey-" + NEXT);
+            lab.awaitVersions(NEXT, NEXT);
+            data.assertInEngine();
+
+            worker.run(HANGING_TAR);
+            until("the upgrade is finalized", () -> machines.exit(master, "upgrade finalize --yes") == 0);
+            until(
+                    "a copy is half done",
+                    () -> !worker.run("pgrep -fx 'sleep 4321' || :").isBlank());
+            worker.reboot();
+            worker.startSystemd();
+            PodmanSetup.prepare(worker);
+            worker.run("systemctl start multi-user.target");
+
+            data.awaitInVolumes();
+        });
     }
 
     private static final class Run {
@@ -97,14 +151,19 @@ final class UpgradeUnderLoadTest {
             cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
             var project = new UpgradedProject(lab, master, cluster.workers);
             project.create();
+            var data = new UpgradedData(lab, master, cluster.workers);
+            data.create();
             mixVersions();
             step(NEXT, writer, () -> lab.runDocumented(master, "--plan"));
             project.repeat();
             project.change("second");
+            data.assertInEngine();
             step(PREVIOUS, writer, () -> lab.runDocumented(master, "upgrade --back"));
             project.assertRunsOn();
             project.change("third");
+            data.assertInEngine();
             step(NEXT, writer, () -> lab.run(master, "covey upgrade && covey upgrade finalize --yes"));
+            data.awaitInVolumes();
             project.assertRunsOn();
             project.change("fourth");
             lab.run(master, "covey volume verify pages");
