@@ -257,6 +257,17 @@ def access():
     assert not call("bulk_operations", body=request("Bulk", action="cancel", filter="name=none")).items
 
 
+def trash():
+    user = Kind("user").create("CreateUser", "boris")
+    call("delete_user", "boris", status=204)
+    (entry,) = (each for each in call("list_trash").items if each.name == "boris")
+    assert call("get_trash", entry.id).kind == "user"
+    assert call("restore_trash", entry.id, body=request("RestoreFromTrash")).id == user.id
+    call("delete_user", "boris", status=204)
+    assert call("empty_trash", body=request("EmptyTrash", forever=True)).entries > 0
+    assert not call("list_trash").items
+
+
 def other_reads():
     for word in "clouds loadbalancers operations events audit metrics instance_failures backup_repositories".split():
         call("list_" + word)
@@ -276,7 +287,7 @@ def every_kind_was_driven():
 def main():
     failed = False
     steps = [nodes, simple_kinds, inbounds, images, instances, volumes, pools, repositories, clouds, clusters, access]
-    for step in steps + [panels, other_reads, every_kind_was_driven]:
+    for step in steps + [panels, trash, other_reads, every_kind_was_driven]:
         try:
             step()
         except Exception:  # The other steps still tell something.

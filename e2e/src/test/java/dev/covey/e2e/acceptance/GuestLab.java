@@ -233,6 +233,16 @@ public final class GuestLab {
         return TestMachines.asked(master, path);
     }
 
+    /** Restores the entry of the trash whose name starts with a prefix, and returns that name. */
+    public String restoreFromTrash(String prefix) {
+        List<String> names = TestMachines.trash(master).stream()
+                .filter(name -> name.startsWith(prefix))
+                .toList();
+        assertThat(names).as("entries of the trash that start with %s", prefix).hasSize(1);
+        covey("trash restore " + names.getFirst());
+        return names.getFirst();
+    }
+
     /** Returns the name of an instance's worker. */
     public String workerOf(String instance) {
         return api("instances/" + instance).at("/status/nodeName").asString();

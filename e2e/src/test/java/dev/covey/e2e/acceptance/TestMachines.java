@@ -172,6 +172,15 @@ public final class TestMachines {
         return answer(host, "/v1/clusters/self/" + path);
     }
 
+    /** Returns the names of the entries in the trash. */
+    public static List<String> trash(LabHost host) {
+        return asked(host, "trash")
+                .path("items")
+                .valueStream()
+                .map(entry -> entry.path("name").asString())
+                .toList();
+    }
+
     /** What the API answers to root on this host. */
     public static JsonNode answer(LabHost host, String path) {
         return InProcessCli.client(host).get(path).json();

@@ -132,6 +132,7 @@ record VolumeBench(BenchReport report) {
             move();
             lab.covey("instance delete %s --yes".formatted(name()));
             lab.covey("volume delete %s --yes".formatted(name()));
+            lab.covey("trash empty --forever");
         }
 
         /** Returns the directory in which the first worker sees the volume's files. */

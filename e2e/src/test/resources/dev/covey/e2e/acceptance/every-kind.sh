@@ -47,3 +47,13 @@ printf '%s\n' 'FROM scratch' 'ADD web.tar /' >wiki/Dockerfile
 echo 'services: {web: {build: ., cpus: 0.1, command: httpd -f -h /www,
     volumes: ["./pages:/www:ro"]}}' >wiki/compose.yaml
 covey project deploy -f wiki
+
+# A deleted project stays in the trash for as long as the volumes that it has left.
+mkdir -p former && cp wiki/Dockerfile web.tar former/
+cat >former/compose.yaml <<'END'
+services:
+  web: {build: ., cpus: 0.1, command: httpd -f, stop_grace_period: 1s, volumes: ["data:/data"]}
+volumes: {data: {x-covey: {bytes: 300MiB}}}
+END
+covey project deploy -f former
+covey project delete former --yes

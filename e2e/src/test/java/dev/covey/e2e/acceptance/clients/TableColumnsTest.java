@@ -104,6 +104,7 @@ final class TableColumnsTest {
             route list
             secret list
             splitlist list | COUNTRIES, DOWNLOADED, ERROR
+            trash list
             user list
             volume list | WHY
             """;

@@ -80,6 +80,7 @@ final class MonitoringTest {
                 machines.covey(one, "%1$s delete bundled-%1$s --yes".formatted(made));
             }
             machines.covey(one, "webhook delete pager --yes");
+            machines.covey(one, "trash empty --forever");
         });
     }
 

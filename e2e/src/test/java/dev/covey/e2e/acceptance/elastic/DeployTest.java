@@ -165,7 +165,7 @@ final class DeployTest {
 
     @Test
     @Order(7)
-    void aContainerFollowsItsImageOnlyWithAConfirmation() {
+    void aContainerFollowsItsImageAndItsOldFilesGoToTheTrash() {
         write("""
                 - {kind: image, name: app, reference: "%s", login: registry}
                 - {kind: instance, name: box, image: app, ports: [{outside: 8080, inside: 80}]}
@@ -174,10 +174,9 @@ final class DeployTest {
                 .contains("instance 'box': | no such table")
                 .endsWith("exit 1\n");
         push(SERVE.formatted("three"));
-        assertThat(covey("apply -f /root/shop.yaml --plan")).contains("replaces its own disk");
-        assertThat(covey("apply -f /root/shop.yaml")).contains("own disk").doesNotEndWith("exit 0\n");
-        assertThat(covey("apply -f /root/shop.yaml --yes")).endsWith("exit 0\n");
+        assertThat(covey("apply -f /root/shop.yaml")).endsWith("exit 0\n");
         assertThat(page(8080)).isEqualTo("three");
+        assertThat(TestMachines.trash(master)).contains("shop", "box");
         write("{kind: instance, name: box, environment: {WORD: c}}");
         assertThat(covey("apply -f /root/shop.yaml --no-wait")).endsWith("exit 0\n");
         assertThat(covey("apply -f /root/shop.yaml")).contains("Restarting").endsWith("exit 0\n");
@@ -186,7 +185,9 @@ final class DeployTest {
 
     @Test
     @Order(8)
-    void onlyTheFilesOfTheNamedImageRemain() {
+    void onlyTheFilesOfTheNamedImageRemainOnceTheTrashIsEmptied() {
+        assertThat(master.run("ls /var/lib/covey/images").lines()).hasSizeGreaterThan(3);
+        machines.covey(master, "trash empty --forever");
         VpnTestCluster.until(
                 "the others are pruned",
                 BOUND,
@@ -230,12 +231,20 @@ final class DeployTest {
         assertThat(covey("node show one")).doesNotContain("dnsmasq");
     }
 
+    /** The good version also names a volume at the image's VOLUME. */
     @Test
     @Order(11)
     void theSiteKeepsItsFilesAndItsRequestsThroughAGoodAndABadVersion() {
         startClient(8001, 100, "%{http_code} %{time_total}", "visits");
+        String automatic =
+                TestMachines.asked(master, "volumes/app-web-db").path("id").asString();
         push(SERVE.formatted("two"), WITH_DATA);
+        write(COMPOSE.replace("files:/www/files", "files:/www/files\", \"db:/www/db")
+                + "  db: {x-covey: {bytes: 300MiB}}");
         assertThat(covey("apply -f /root/shop.yaml")).endsWith("exit 0\n");
+        assertThat(TestMachines.asked(master, "volumes/app-db").path("id").asString())
+                .as("the same volume under its new name")
+                .isEqualTo(automatic);
         System.out.println("The longest request: " + master.run("sort -k2 -n /root/visits | tail -n 1"));
         push(CRASH, WITH_DATA);
         assertThat(covey("apply -f /root/shop.yaml"))
@@ -250,27 +259,20 @@ final class DeployTest {
 
     @Test
     @Order(12)
-    void aNewVolumeTakesOverTheDataOfTheImagesVolume() {
-        push(SERVE.formatted("two"), WITH_DATA);
-        write(COMPOSE.replace("files:/www/files", "files:/www/files\", \"db:/www/db")
-                + "  db: {x-covey: {bytes: 300MiB}}");
-        assertThat(covey("apply -f /root/shop.yaml")).endsWith("exit 0\n");
-        assertThat(site("db/new")).isEqualTo("row");
-    }
-
-    @Test
-    @Order(13)
-    void deletingTheServiceKeepsOnlyCoveysVolumes() {
-        assertThat(covey("service delete app-web --yes")).endsWith("exit 0\n");
+    void deletingTheServiceKeepsItsNamedVolumes() {
         VpnTestCluster.until(
-                "the engine's volume is deleted",
+                "the engine has no volume",
                 () -> worker.run("podman volume ls -q").isBlank());
+        assertThat(covey("service delete app-web")).endsWith("exit 0\n");
+
+        assertThat(TestMachines.trash(master)).contains("app-web");
+        assertThat(covey("volume list")).contains("app-db", "app-files");
         assertThat(covey("job run app-report -- cat /files/new")).isEqualTo("upload\nexit 0\n");
     }
 
     /** The client keeps its source port, and the container gets another address in each start. */
     @Test
-    @Order(14)
+    @Order(13)
     void aUdpClientFollowsAHostPortToTheNextVersion() {
         PodmanSetup.socatImage(master, "/root/socat.tar");
         machines.covey(master, "image import socat /root/socat.tar");

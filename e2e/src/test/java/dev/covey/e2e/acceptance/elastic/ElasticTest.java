@@ -319,6 +319,8 @@ final class ElasticTest {
     @Order(16)
     void aDeletedClusterLeavesNothingBehind() {
         machines.covey(master, "cluster delete web --yes");
+        // It has the single containers of the earlier tests.
+        machines.covey(master, "trash empty --forever");
         until(
                 "nothing is left",
                 () -> two.run("podman ps -aq").isBlank()

@@ -41,7 +41,16 @@ final class DockerTest {
         machines.covey(one, "instance stop first");
         machines.covey(one, "instance stop second");
         create(machines, one, "third", 8083);
-        machines.covey(one, "instance delete third --yes");
+        machines.covey(one, "instance delete third");
+        until("it has stopped", () -> one.exitOf(SHORT, "curl -fs 127.0.0.1:8083/name") != 0);
+        assertThat(containers(one)).as("with the one in the trash").isEqualTo(3);
+        machines.covey(one, "trash restore third");
+        until(
+                "it is back in its network",
+                () -> machines.tried(one, "instance exec third -- busybox wget -q -O - third/name")
+                        .equals("third\n"));
+        machines.covey(one, "instance delete third");
+        machines.covey(one, "trash empty --forever");
         until("it is gone", () -> containers(one) == 2);
         machines.covey(one, "instance start first");
         until("it serves again", () -> one.exitOf(SHORT, "curl -fs 127.0.0.1:8081/name") == 0);
@@ -52,6 +61,7 @@ final class DockerTest {
         machines.covey(one, "image delete copy --yes");
         machines.covey(one, "image delete web --yes");
         machines.covey(one, "network delete back --yes");
+        machines.covey(one, "trash empty --forever");
         until("nothing is left", () -> containers(one) == 0 && one.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.GuestLab;
+import dev.covey.e2e.acceptance.TestMachines;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -33,10 +34,11 @@ final class GuestBackupTest {
         assertThat(lab.api("instances/box").at("/guest/protection").has("lastBackupAt"))
                 .isTrue();
         lab.covey("backup repository schedule local --instance vm");
-        lab.covey("instance delete vm --yes");
+        lab.covey("instance delete vm");
         assertThat(lab.refused("backup instance save")).contains("There is no instance 'vm'");
-        lab.covey("instance delete box --yes");
-        lab.covey("volume delete data --yes");
+        lab.covey("instance delete box");
+        lab.covey("volume delete data");
+        assertThat(TestMachines.trash(lab.master)).containsExactlyInAnyOrder("vm", "box", "data");
 
         lab.covey("backup instance restore vm vm");
         lab.covey("backup instance restore box box");
@@ -75,7 +77,8 @@ final class GuestBackupTest {
     @Order(4)
     void noOutputOrOperationContainsASecret() {
         GuestLab lab = CLUSTER.get();
-        assertThat(lab.machines.outputs() + lab.api("operations")).doesNotContain("sesame", "correct horse");
+        assertThat(lab.machines.outputs() + lab.api("operations") + lab.api("trash"))
+                .doesNotContain("sesame", "correct horse");
     }
 
     /** Creates "vm" and "box" with content that was never synced, and the file with a passphrase. */

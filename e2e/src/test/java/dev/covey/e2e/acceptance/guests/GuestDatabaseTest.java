@@ -121,8 +121,8 @@ final class GuestDatabaseTest {
         create("parent", "--volume parent:/db", "parent");
         create("db", "--volume data:/db/data --volume wal:/wal", "data", "wal");
         awaitProtection("db", "It starts on its replicas' worker");
-        awaitProtection("parent", "only copy of its image's VOLUME /db/data.");
-        awaitProtection("bare", "only copy of its own disk");
+        awaitProtection("parent", "only copy of volume 'parent-data'");
+        awaitProtection("bare", "only copy of volume 'bare-data'");
         // A checkpoint between two replications makes the older log useless for the newer data.
         List.of("bare", "parent", "db").forEach(instance -> insert(instance, 300));
         sql("db", "CHECKPOINT");
@@ -193,17 +193,22 @@ final class GuestDatabaseTest {
         insert("db", 50);
         sql("db", "CHECKPOINT");
         lab.covey("instance stop db");
-        lab.covey("snapshot rollback db before --yes");
+        lab.covey("snapshot rollback db before");
         lab.covey("instance start db");
         assertThat(rows("db")).isEqualTo(500);
+
+        lab.covey("instance stop db");
+        lab.covey("trash restore instance/db");
+        lab.covey("instance start db");
+        assertThat(rows("db")).as("after the rollback is undone").isEqualTo(550);
         deleteWithAllVolumes("db");
     }
 
-    /** Its data is in the image's VOLUME. The log is on its own disk, or in a volume. */
+    /** Its data is in the volume at its image's VOLUME. The log is on its own disk, or in another volume. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Order(5)
-    void aCopyOfABusyDatabaseOutsideVolumesRecovers(boolean logInVolume) {
+    void aCopyOfABusyDatabaseRecovers(boolean logInVolume) {
         lab.covey("volume create journal --size 300M --on one");
         lab.covey("instance create busy --image pg --memory 128M" + (logInVolume ? " --volume journal:/wal" : ""));
         sql("busy", "CREATE TABLE t (n serial)");
@@ -226,6 +231,7 @@ final class GuestDatabaseTest {
                 .path("items")
                 .forEach(volume ->
                         lab.covey("volume delete --yes " + volume.path("id").asString()));
+        lab.covey("trash empty --forever");
     }
 
     @Test
@@ -234,21 +240,13 @@ final class GuestDatabaseTest {
         lab.covey("volume create log --size 300M --on one");
         lab.covey("instance create shop --image pg --memory 128M --class singleton --volume log:/wal");
         sql("shop", "CREATE TABLE t AS SELECT generate_series(1, 300)");
+        assertThat(lab.covey("instance show shop")).contains("shop-data at /db/data");
         lab.covey("instance update shop --protect");
-        until(
-                "it has a volume for its VOLUME",
-                BOUND,
-                () -> lab.covey("instance show shop").contains("shop-data at /db/data"));
-        lab.covey("instance restart shop");
         awaitProtection("shop", "It starts on its replicas' worker");
         assertThat(lab.covey("pool list")).containsPattern("\\(default\\) +two +[0-9]");
         lab.covey(
                 "instance create archiver --image pg --memory 32M --protect --volume log:/wal -- sh -c 'trap exit TERM; busybox sleep 9999 & wait'");
-        until(
-                "the container that shares a volume has its own too",
-                BOUND,
-                () -> lab.covey("instance show archiver").contains("archiver-data at /db/data"));
-        lab.covey("instance restart archiver");
+        assertThat(lab.covey("instance show archiver")).contains("archiver-data at /db/data");
         awaitProtection("archiver", "It starts on its replicas' worker");
         lab.exec("archiver", "echo shared >/wal/note; echo own >/db/data/note; echo beside >/note");
         insert("shop", 100);

@@ -64,7 +64,8 @@ final class GuestFailoverTest {
         lab.covey("volume replicate extra");
         lab.covey("volume verify db-root");
         lab.covey("volume detach extra");
-        lab.covey("volume delete extra --yes");
+        lab.covey("volume delete extra");
+        lab.covey("trash empty extra --forever");
         lab.exec("db", "echo newest >/data/file; sync");
         assertThat(lab.covey("volume list")).containsPattern("master, [0-9]+ s old");
     }
@@ -93,13 +94,7 @@ final class GuestFailoverTest {
                 .isTrue();
 
         lab.powerOn(one);
-        String kept = lab.api("volumes")
-                .path("items")
-                .valueStream()
-                .map(volume -> volume.path("name").asString())
-                .filter(name -> name.startsWith("db-root-before-failover"))
-                .findFirst()
-                .orElseThrow();
+
         VpnTestCluster.until(
                 "replication has reversed", () -> lab.covey("volume list").matches("(?s).*one, [0-9]+ s old.*"));
         assertThat(GuestLab.qemuCount(one)).isZero();
@@ -107,8 +102,13 @@ final class GuestFailoverTest {
                         + " 'newest$' /var/lib/covey/guests/volumes/data/*-0"))
                 .as("the last write")
                 .isNotBlank();
-        assertThat(lab.api("volumes/" + kept).at("/status/state").asString()).isEqualTo("Ready");
-        lab.covey("volume delete %s --yes".formatted(kept));
+        assertThat(lab.covey("volume list")).doesNotContain("before-failover");
+        String kept = lab.restoreFromTrash("db-root-before-failover");
+        VpnTestCluster.until(
+                "it is a volume of its own",
+                () -> lab.api("volumes/" + kept).at("/status/state").asString().equals("Ready"));
+        lab.covey("volume delete " + kept);
+        lab.covey("trash empty --forever");
     }
 
     @Test
@@ -153,7 +153,7 @@ final class GuestFailoverTest {
             System.out.printf("cut off: the old one ended %.1f s before the new one started%n", first - last);
             assertThat(last).isLessThan(first);
         }
-        lab.covey("instance delete db --yes");
+        lab.covey("instance delete db");
     }
 
     @Test

@@ -83,7 +83,8 @@ final class GuestImportTest {
                         .strip()))
                 .isLessThan(310);
         assertThat(lab.refused(command)).contains("already");
-        lab.covey("volume delete big --yes");
+        lab.covey("volume delete big");
+        lab.covey("trash empty big --forever");
     }
 
     /** Kills an upload once the worker has synced a part of it, and returns its output. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.GuestLab;
+import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.acceptance.VpnTestCluster;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
@@ -82,7 +83,7 @@ final class GuestVolumesTest {
     @Order(1)
     void aVolumeIsLimitedToItsSizeAndGrows() {
         GuestLab lab = CLUSTER.get();
-        // Like the images of databases, it declares a directory as a volume of the engine's own.
+        // Like the images of databases, it declares a directory as a VOLUME.
         lab.master.run("podman import -q -c 'VOLUME /var/db' -c 'ENV PATH=/bin' -c 'ENV FROM_IMAGE=yes'"
                 + " /root/web.tar db && podman save -q -o /root/db.tar db && podman rmi db");
         lab.covey("image import db /root/db.tar");
@@ -93,6 +94,7 @@ final class GuestVolumesTest {
         lab.covey("instance create app --image db --memory 64M --volume data:/data --env OLD=1" + SERVICE);
         assertThat(lab.refused("instance create bad --image db --volume data:/data --class singleton"))
                 .contains("is attached to instance 'app'");
+        assertThat(lab.covey("instance show app")).contains("app-db at /var/db");
         assertThat(lab.exec("app", "cat /proc/1/uid_map")).contains("1610612736");
         assertThat(lab.exec("app", "busybox stat -c %u:%g /data"))
                 .as("its root owns what root owns on the disk")
@@ -112,7 +114,10 @@ final class GuestVolumesTest {
         lab.covey("volume snapshot data good");
         lab.exec("app", "echo after >/data/file");
         lab.covey("instance stop app");
-        lab.covey("volume rollback data good --yes");
+        lab.covey("volume rollback data good");
+        assertThat(TestMachines.trash(lab.master))
+                .as("what the rollback has replaced")
+                .containsExactly("data");
         lab.covey("instance start app");
         assertThat(lab.exec("app", "cat /data/file")).isEqualTo("before");
     }
@@ -162,7 +167,7 @@ final class GuestVolumesTest {
         assertThat(lab.api("events").toString()).contains("Instance 'hog' has ended. " + why);
         lab.covey("instance start hog");
         assertThat(lab.covey("instance show hog")).contains("Running", why);
-        lab.covey("instance delete hog --yes");
+        lab.covey("instance delete hog");
     }
 
     @Test
@@ -224,19 +229,23 @@ final class GuestVolumesTest {
         lab.covey("instance stop safe");
         lab.covey("volume create notes --size 300M");
         lab.covey("volume attach notes safe --path /notes");
-        lab.covey("instance update safe --image web --yes");
+        lab.covey("instance update safe --image web");
         lab.covey("instance start safe");
         assertThat(lab.exec("safe", "cat /notes/file"))
                 .as("in a volume that was attached before the new image")
                 .isEqualTo("kept");
-        lab.covey("instance delete safe --yes");
-        lab.covey("volume delete notes --yes");
-        lab.covey("volume delete safe-www --yes");
+        lab.covey("instance delete safe");
+        assertThat(lab.covey("volume list"))
+                .as("only the volume that Covey gave it goes with it")
+                .contains("notes")
+                .doesNotContain("safe-www");
+        lab.covey("volume delete notes");
         aSharerWaitsForTheContainerThatHasTheData(lab);
     }
 
+    /** The disposable disk keeps the data of the VOLUME in the engine, as an earlier release did. */
     private static void aSharerWaitsForTheContainerThatHasTheData(GuestLab lab) {
-        lab.covey("instance create old --image seeded --memory 64M --node master" + SERVICE);
+        lab.covey("instance create old --image seeded --memory 64M --node master --disposable-disk" + SERVICE);
         lab.exec("old", "echo row >/www/file");
         lab.covey("volume create both --size 300M");
         lab.covey("volume attach both old --path /www");
@@ -247,28 +256,38 @@ final class GuestVolumesTest {
 
         assertThat(lab.awaitExec("new", "cat /www/file")).isEqualTo("row");
         Stream.of("instance delete new", "instance delete old", "volume delete both")
-                .forEach(command -> lab.covey(command + " --yes"));
+                .forEach(lab::covey);
     }
 
     @Test
     @Order(8)
+    void theFilesThatANewImageReplacesReturnFromTheTrash() {
+        GuestLab lab = CLUSTER.get();
+        lab.covey("instance update shop --image web --restart now");
+        assertThat(lab.exec("shop", "[ ! -e /own ] && cat /var/db/table /data/file"))
+                .isEqualTo("rows\nlast");
+        lab.covey("trash restore shop");
+        lab.covey("instance restart shop");
+        assertThat(lab.awaitExec("shop", "cat /own && echo $FROM_IMAGE")).isEqualTo("own\nyes");
+    }
+
+    @Test
+    @Order(9)
     void aVolumeOutlivesItsInstance() {
         GuestLab lab = CLUSTER.get();
-        assertThat(lab.refused("instance update shop --image web")).contains("--yes", "is replaced by the new image");
-        lab.covey("instance update shop --image web --yes --restart now");
-        assertThat(lab.exec("shop", "[ ! -e /own ] && cat /data/file")).isEqualTo("last");
-        lab.covey("instance delete shop --yes");
+        lab.covey("instance delete shop");
         assertThat(lab.refused("node remove two --yes")).contains("Node 'two' still has volumes");
         assertThat(lab.covey("instance create heir --image web --volume data:/srv" + SERVICE))
                 .contains("on 'two'");
         assertThat(lab.exec("heir", "cat /srv/file")).isEqualTo("last");
+        lab.covey("trash empty --forever");
         VpnTestCluster.until(
                 "the first worker has deleted its copy",
                 () -> GuestLab.disks(lab.master).isEmpty());
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void aGuestOnASharedPoolMigratesAndFailsOver() {
         GuestLab lab = CLUSTER.get();
         String nas = "/dev/shm/machine/" + directory.getFileName();
@@ -296,7 +315,12 @@ final class GuestVolumesTest {
                 "it fails over without a replica", () -> lab.workerOf("vm").equals("master"));
         assertThat(lab.awaitExec("vm", "cat /data/file")).isEqualTo("shared");
         assertThat(lab.refused("pool delete nas")).contains("vm-root");
-        lab.covey("instance delete vm --yes");
+        lab.covey("instance delete vm");
+        lab.refused("pool delete nas");
+        assertThat(lab.master.run("find %s -type f".formatted(nas)))
+                .as("its disk in the trash")
+                .isNotBlank();
+        lab.covey("trash empty --forever");
         VpnTestCluster.until("the pool is empty", () -> lab.machines.exit(lab.master, "pool delete nas") == 0);
         assertThat(lab.master.run("find %s -type f".formatted(nas))).isBlank();
     }

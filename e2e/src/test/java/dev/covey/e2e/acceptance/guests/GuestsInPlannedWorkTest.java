@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.GuestLab;
+import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.acceptance.VpnTestCluster;
 import dev.covey.e2e.lab.LabHost;
 import java.time.Duration;
@@ -110,7 +111,9 @@ final class GuestsInPlannedWorkTest {
         assertThat(count(workers.getLast(), "lines")).isGreaterThanOrEqualTo(lines);
         lab.powerOn(one);
         assertThat(alarms(lab)).isEmpty();
-        assertThat(lab.covey("volume list")).doesNotContain("before-failover");
+        assertThat(TestMachines.trash(lab.master))
+                .as("what a failover leaves behind")
+                .isEmpty();
     }
 
     @Test
@@ -163,7 +166,8 @@ final class GuestsInPlannedWorkTest {
                 () -> lab.workerOf("db").equals("one"));
         assertThat(lab.awaitExec("db", "cat /data/after-failover")).isEqualTo("newest");
         assertThat(two.run("podman ps -q")).isBlank();
-        assertThat(lab.covey("volume list")).containsPattern("data-before-restore-\\S+ .* two");
+        String kept = lab.restoreFromTrash("data-before-restore-");
+        assertThat(lab.covey("volume list")).containsPattern(kept + " .* two");
         awaitReplicaOn(lab, "two");
     }
 

@@ -105,6 +105,9 @@ final class HostileGuestsTest {
             END
             """;
 
+    /** With this option the VOLUME gets no volume, so it is on the container's own disk. */
+    private static final String TOOLS = " --image tools --disposable-disk";
+
     record Hosts(TestMachines machines, LabHost server, LabHost neighbour) {}
 
     @RegisterExtension
@@ -126,7 +129,7 @@ final class HostileGuestsTest {
         server.run(BOUND, HIDER + IMAGES);
         machines.covey(server, "secret create registry --user ci --from-file - <<<secret");
         machines.covey(server, "image pull tools localhost:5000/tools --login registry");
-        machines.covey(server, "instance create box --image tools --memory 64M --disk 100MB --port 8080:80" + IDLE);
+        machines.covey(server, "instance create box" + TOOLS + " --memory 64M --disk 100MB --port 8080:80" + IDLE);
         return new Hosts(machines, server, machines.host("neighbour", 2));
     }
 
@@ -136,6 +139,12 @@ final class HostileGuestsTest {
 
     private String inside(String instance, String script) {
         return machines.tried(server, "instance exec %s -- sh -c '%s'".formatted(instance, script));
+    }
+
+    /** Names no entry, because a full disk may have emptied it already. */
+    private void erase(String instance) {
+        covey("instance delete " + instance);
+        covey("trash empty --forever");
     }
 
     private long freeMegabytes() {
@@ -269,14 +278,14 @@ final class HostileGuestsTest {
             """)
     void aContainerWithoutADiskSizeIsStoppedAndTheDatabaseGoesOn(String resource, String attack) {
         String database = server.run("pgrep -f 'covey-etcd.* serve$'");
-        covey("instance create hog --image tools --memory 128M" + IDLE);
+        covey("instance create hog" + TOOLS + " --memory 128M" + IDLE);
         inside("hog", attack);
 
         awaitState("hog", "taking the last " + resource);
         String top = covey("node top");
         System.out.println(top);
         assertThat(top).containsPattern("box +Running").containsPattern("hog +Blocked");
-        covey("instance delete hog --yes");
+        erase("hog");
         awaitBallast();
         assertThat(server.run("pgrep -f 'covey-etcd.* serve$'")).isEqualTo(database);
     }
@@ -320,7 +329,7 @@ final class HostileGuestsTest {
     void aSizeThatDoesNotFitIsNamed() {
         server.run("fallocate -l %dM /mnt/used".formatted(freeMegabytes() - 400));
         covey("instance update box --disk 700MB");
-        covey("instance create huge --image tools --memory 64M --disk 100MB" + IDLE);
+        covey("instance create huge" + TOOLS + " --memory 64M --disk 100MB" + IDLE);
 
         for (String warning : List.of("'box' cannot grow", "'huge' is not reserved")) {
             until(warning, () -> covey("node show server").contains(warning));
@@ -329,7 +338,7 @@ final class HostileGuestsTest {
         assertThat(machines.tried(server, "instance update huge --env A=1 --restart now"))
                 .contains("its worker lacks the");
         assertThat(inside("huge", "busybox rm /x && echo runs")).isEqualTo("runs\n");
-        covey("instance delete huge --yes");
+        erase("huge");
 
         server.run("rm /mnt/used");
         until(
@@ -342,10 +351,10 @@ final class HostileGuestsTest {
     @Order(9)
     void theFilesSurviveAPowerCutAndNewSettingsAndGoWithTheInstance() {
         // The power fails in the middle of this deletion, when only the container is gone.
-        covey("instance create half --image tools --memory 64M --disk 20MB" + IDLE);
+        covey("instance create half" + TOOLS + " --memory 64M --disk 20MB" + IDLE);
         covey("instance stop half");
         String container = server.run("podman ps --latest --quiet").strip();
-        covey("instance delete half --yes");
+        erase("half");
         server.run("podman rm --ignore --volumes " + container);
         server.reboot();
         server.startSystemd();
@@ -367,7 +376,7 @@ final class HostileGuestsTest {
                 () -> inside("box", "/usr/bin/fallocate -l 900M /x; cat /kept /data/row")
                         .equals("kept\nrow\n"));
 
-        covey("instance delete box --yes");
+        erase("box");
         await().atMost(BOUND)
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> assertThat(

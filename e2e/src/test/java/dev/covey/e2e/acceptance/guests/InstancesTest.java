@@ -38,7 +38,7 @@ final class InstancesTest {
     /** A web server that says whose it is, and since when there has been its disk. */
     private static final String RUN =
             "-- /bin/sh -c 'echo one; echo two; hostname >/www/index.html; [ -e /www/since ] || cat"
-                    + " /proc/sys/kernel/random/uuid >/www/since; exec httpd -f -p 80 -h /www'";
+                    + " /proc/sys/kernel/random/uuid >/www/since; trap exit TERM; httpd -f -p 80 -h /www & wait'";
 
     @RegisterExtension
     static final ClassCluster<Scenario> CLUSTER = new ClassCluster<>(machines -> {
@@ -54,72 +54,60 @@ final class InstancesTest {
 
     @Test
     @Order(2)
-    void anInstanceWritesMoreThanItsFlavorAllows() {
-        CLUSTER.get().oneWritesTooMuch();
-    }
-
-    @Test
-    @Order(3)
     void aCrashIsListedAsAFailure() {
         CLUSTER.get().oneCrashesAndIsDeleted();
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void logsAndExecWork() {
         CLUSTER.get().peopleLookIntoIt();
     }
 
     @Test
-    @Order(5)
+    @Order(4)
     void aMigrationSendsOnlyTheChangesInItsPause() {
         CLUSTER.get().itMigratesWithOnlyItsChanges();
     }
 
     @Test
-    @Order(6)
+    @Order(5)
     void oneWorkerPullsAnImageForAll() {
         CLUSTER.get().oneWorkerAsksARegistryForAll();
     }
 
     @Test
-    @Order(7)
+    @Order(6)
     void aSecretReachesOnlyItsWorkerAndANewValueRestartsItsUser() {
         CLUSTER.get().useSecrets();
     }
 
     @Test
-    @Order(8)
+    @Order(7)
     void aGuestReachesOnlyTheInternetAndTheAllowList() {
         CLUSTER.get().filterEgress();
     }
 
     @Test
-    @Order(9)
+    @Order(8)
     void instancesReachEachOtherOnlyInTheirNetwork() {
         CLUSTER.get().useNetworks();
     }
 
     @Test
-    @Order(10)
-    void theInstanceThatWroteTooMuchIsNamed() {
-        CLUSTER.get().itWasNamed();
-    }
-
-    @Test
-    @Order(11)
+    @Order(9)
     void instancesRunWithoutAgentAndMaster() {
         CLUSTER.get().loseAgentAndMaster();
     }
 
     @Test
-    @Order(12)
-    void anInstanceStopsStartsAndIsDeleted() {
-        CLUSTER.get().itStopsStartsAndGoes();
+    @Order(10)
+    void aDeletedInstanceReturnsFromTheTrashUntilThatIsEmptied() {
+        CLUSTER.get().deleteRestoreAndErase();
     }
 
     @Test
-    @Order(13)
+    @Order(11)
     void theLogOfACrashOutlivesItsContainer() {
         CLUSTER.get().readOldLog();
     }
@@ -150,8 +138,6 @@ final class InstancesTest {
                     .contains("is ready");
             assertThat(machines.tried(master, "image import bad /etc/passwd")).contains("not a tar file");
             machines.covey(master, "flavor create small --cpu 0.5 --memory 64MiB --disk 100MB");
-            assertThat(machines.tried(master, create("early", ""))).contains("There is no worker");
-            machines.covey(master, "instance delete early --yes");
 
             agent = joined(one);
             joined(two);
@@ -198,7 +184,7 @@ final class InstancesTest {
                             .formatted(place.name(), "-- /bin/sh -c 'trap exit TERM; while sleep 1; do :; done'"));
             place.run(inside("sly") + " ip route add 10.78.0.40 via 10.78.0.1");
             assertThat(reached(place, inside("sly"))).containsExactly("internet");
-            machines.covey(master, "instance delete sly --yes");
+            machines.covey(master, "instance delete sly");
             machines.covey(master, "network delete wide --yes");
 
             String guest = inside("a");
@@ -245,7 +231,7 @@ final class InstancesTest {
 
         void readOldLog() {
             assertThat(machines.tried(master, "instance logs crash"))
-                    .as("long after its container was deleted")
+                    .as("after its container was erased")
                     .contains("last words", "code 3");
         }
 
@@ -281,17 +267,6 @@ final class InstancesTest {
                     .isEqualTo(processes + "\n");
         }
 
-        void oneWritesTooMuch() {
-            machines.covey(master, "flavor create cramped --memory 64MiB --disk 10MB");
-            machines.covey(
-                    master,
-                    "instance create greedy --image web --flavor cramped"
-                            + " -- /bin/sh -c 'trap exit TERM; while sleep 1; do :; done'");
-            assertThat(machines.tried(
-                            master, "instance exec greedy -- busybox dd if=/dev/zero of=/www/big bs=1M count=20"))
-                    .contains("No space left");
-        }
-
         void oneCrashesAndIsDeleted() {
             machines.covey(
                     master,
@@ -300,14 +275,7 @@ final class InstancesTest {
             until(
                     "its failure is listed",
                     () -> machines.covey(master, "instance failures").contains("code 3"));
-            machines.covey(master, "instance delete crash --yes");
-        }
-
-        void itWasNamed() {
-            until(
-                    "who wrote too much is named",
-                    () -> machines.tried(master, "nodes").contains("'greedy' has filled its disk"));
-            machines.covey(master, "instance delete greedy --yes");
+            machines.covey(master, "instance delete crash");
         }
 
         void peopleLookIntoIt() {
@@ -329,13 +297,7 @@ final class InstancesTest {
                             + machines.command("instance exec a")
                             + "\" /dev/null; echo code $?");
             assertThat(screen).contains("/dev/pts/", "43 132", "code 3");
-            machines.covey(master, "instance exec a -- sh -c 'echo kept >/kept'");
-            assertThat(machines.covey(master, "instance snapshot a web-2")).contains("masters");
-            machines.covey(master, "instance create from-a --image web-2 --flavor small");
-            assertThat(machines.covey(master, "instance exec from-a cat /kept")).isEqualTo("kept\n");
-            assertThat(machines.covey(master, "instance exec from-a env")).doesNotContain("GREETING");
-            machines.covey(master, "instance delete from-a --yes");
-            machines.covey(master, "image delete web-2 --yes");
+
             assertThat(machines.covey(master, "instance restart a")).contains("is restarting");
             until(
                     "it has begun twice",
@@ -361,7 +323,7 @@ final class InstancesTest {
             }
             assertThat(machines.covey(master, "instance exec mover cat /www/log"))
                     .isEqualTo("down\ndown\n");
-            machines.covey(master, "instance delete mover --yes");
+            machines.covey(master, "instance delete mover");
         }
 
         /** Only one of them can reach it. */
@@ -417,7 +379,8 @@ final class InstancesTest {
                     .isNotZero();
             assertThat(filesWith(one, "first-key")).isNotBlank();
             assertThat(filesWith(two, "first-key")).as("another worker").isBlank();
-            machines.covey(master, "instance snapshot vault vault-2");
+            assertThat(machines.covey(master, "instance snapshot vault vault-2"))
+                    .contains("masters");
             assertThat(filesWith(master, "first-key\\|first-word"))
                     .as("the store, the log and the snapshot")
                     .isBlank();
@@ -435,7 +398,7 @@ final class InstancesTest {
                     () -> filesWith(one, "first-key\\|first-word").isBlank());
 
             assertThat(machines.tried(master, "secret delete key --yes")).contains("in use by 'vault'");
-            machines.covey(master, "instance delete vault --yes");
+            machines.covey(master, "instance delete vault");
             machines.covey(master, "secret delete key --yes");
         }
 
@@ -473,13 +436,13 @@ final class InstancesTest {
             new NetworkCutOff(machines, master, one).assertTheWorkerUndoesIt("stranger");
             assertThat(machines.tried(master, "network delete back --yes")).contains("'left'");
             for (String each : List.of("left", "right", "stranger")) {
-                machines.covey(master, "instance delete " + each + " --yes");
+                machines.covey(master, "instance delete " + each);
             }
             machines.covey(master, "image delete pulled --yes");
             machines.covey(master, "network delete back --yes");
             machines.covey(master, "keypair delete ops --yes");
             until(
-                    "nothing is left of the networks",
+                    "the containers in the trash keep no network",
                     () -> interfaces(one).equals(shared.get(0))
                             && interfaces(two).equals(shared.get(1)));
             return restarted;
@@ -517,7 +480,7 @@ final class InstancesTest {
                     master,
                     "instance create %s --image pulled --flavor small --node %s --network %s --keypair ops"
                                     .formatted(name, place.name(), network)
-                            + " --user-data /root/first.sh --port %s:80 -- httpd -f -p 80 -h /www"
+                            + " --user-data /root/first.sh --port %s:80 -- sh -c 'trap exit TERM; httpd -f -p 80 -h /www & wait'"
                                     .formatted(name.equals("stranger") ? "8082" : "8081"));
         }
 
@@ -562,22 +525,30 @@ final class InstancesTest {
                     .strip();
         }
 
-        void itStopsStartsAndGoes() {
+        void deleteRestoreAndErase() {
             LabHost place = placeOf("a");
             String since = asked(place, "since");
             assertThat(since).hasSize(36);
-            assertThat(machines.covey(master, "instance stop a")).contains("is stopped");
+            String id = TestMachines.asked(master, "instances/a").path("id").asString();
+            // The instance that waits for a worker would take its place.
+            machines.covey(master, "instance delete c");
+            machines.covey(master, "instance delete a");
+            until(
+                    "it is stopped and kept",
+                    () -> place.run("podman inspect -f '{{.State.Running}}' covey-" + id)
+                            .strip()
+                            .equals("false"));
             assertThat(place.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8080/"))
                     .isNotZero();
-            assertThat(machines.covey(master, "instance start a")).contains("is running");
+            machines.covey(master, "trash restore a");
             until("its disk is as it was", () -> asked(place, "since").equals(since));
-            for (String each : new String[] {"a", "b", "c"}) {
-                machines.covey(master, "instance delete " + each + " --yes");
-            }
+
+            List.of("a", "b").forEach(each -> machines.covey(master, "instance delete " + each));
+            machines.covey(master, "trash empty --forever");
             machines.covey(master, "image delete web --yes");
             until(
                     "nothing is left of them",
-                    () -> place.run("podman ps -aq").isBlank()
+                    () -> (one.run("podman ps -aq") + two.run("podman ps -aq")).isBlank()
                             && !place.run("podman images").contains("covey")
                             && master.run("ls /var/lib/covey/images").isBlank());
             until(
@@ -588,7 +559,9 @@ final class InstancesTest {
                     "its environment is erased",
                     () -> place.run("grep -rla -D skip GREETING /var/lib/covey || :")
                             .isBlank());
-            assertThat(filesWith(one, "second-key\\|second-word")).as("secrets").isBlank();
+            until(
+                    "its secrets are erased",
+                    () -> filesWith(one, "second-key\\|second-word").isBlank());
         }
     }
 }

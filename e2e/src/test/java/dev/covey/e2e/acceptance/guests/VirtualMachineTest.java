@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.GuestLab;
+import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.acceptance.VpnTestCluster;
 import dev.covey.e2e.lab.TestImages;
 import java.time.Duration;
@@ -134,8 +135,8 @@ final class VirtualMachineTest {
         assertThat(lab.refused("volume detach vm-root")).contains("boots from");
         lab.covey("volume detach extra");
         lab.awaitExec("vm", "! ls /sys/class/scsi_disk/*:0:0:1");
-        assertThat(lab.refused("volume delete extra")).contains("--yes", "with its data");
-        lab.covey("volume delete extra --yes");
+        lab.covey("volume delete extra");
+        assertThat(TestMachines.trash(lab.master)).contains("extra");
     }
 
     @Test
@@ -170,7 +171,7 @@ final class VirtualMachineTest {
         assertThat(lab.refused("volume rollback vm-root good --yes")).contains("covey instance stop vm");
         lab.covey("instance stop vm");
         assertThat(GuestLab.qemuCount(lab.master)).isZero();
-        lab.covey("volume rollback vm-root good --yes");
+        lab.covey("volume rollback vm-root good");
         lab.covey("instance start vm");
         lab.awaitBoot("vm");
         assertThat(lab.exec("vm", "cat /data/file")).isEqualTo("before");
@@ -278,11 +279,14 @@ final class VirtualMachineTest {
 
     @Test
     @Order(10)
-    void deletedMachinesLeaveNothingBehind() {
+    void deletedMachinesLeaveNothingBehindOnceTheTrashIsEmptied() {
         GuestLab lab = CLUSTER.get();
-        lab.covey("instance delete second --yes");
-        lab.covey("instance delete vm --yes");
+        lab.covey("instance delete second");
+        lab.covey("instance delete vm");
         assertThat(lab.covey("volume list")).contains("no volumes");
+        assertThat(TestMachines.trash(lab.master)).contains("second", "vm");
+        assertThat(GuestLab.disks(lab.master)).isNotEmpty();
+        lab.covey("trash empty --forever");
         String leftovers = "pgrep -lr R,S,D 'qemu|dnsmasq'; ip -o link show type tun; nft list tables |"
                 + " grep cvy-; cd /var/lib/covey/guests; find machines volumes/data"
                 + " volumes/records isos -mindepth 1";

@@ -350,6 +350,8 @@ final class SharedHostTest {
         List.of("cluster delete shop", "instance delete web-one", "instance delete web-two")
                 .forEach(command -> lab.covey(command + " --yes"));
 
+        lab.covey("trash empty --forever");
+
         lab.awaitSuccess(
                 "nothing is left",
                 lab.two,

@@ -127,6 +127,7 @@ final class PanelMoveTest {
                     .json();
             assertThat(result.path("failed").asInt()).as(result::toString).isZero();
         }
+        api.post("/v1/clusters/self/trash:empty", Map.of("forever", true));
     }
 
     @ParameterizedTest

@@ -38,6 +38,8 @@ covey instance create blog --image web --flavor small --network back --port 8080
     --volume pages:/data --secret PASSWORD=password -- httpd -f -p 80 -h /bin
 covey instance create crash --image web --flavor small --no-wait -- sh -c 'sleep 1; exit 3'
 covey volume snapshot pages first
+covey volume create drafts --size 300M --on one
+covey volume delete drafts
 covey instance domain add blog blog.example.org --port 80 --cert site.crt --key site.key
 covey instance domain add blog www.example.org --port 80 --cert site.crt --key site.key \
     --redirect-to blog.example.org

@@ -71,4 +71,5 @@ roll_back() {
 }
 roll_back lvm 1
 roll_back zfs 2
+covey trash empty --forever
 await are_pools_empty
