@@ -20,6 +20,7 @@ const PAGES = [
   "/clusters/self/firewall",
   "/clusters/self/operations",
   "/clusters/self/notifications",
+  "/clusters/self/trash",
   "/settings",
   "/settings/cluster",
   "/settings/subscriptions",

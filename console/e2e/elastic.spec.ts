@@ -65,11 +65,7 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await expect(dialogOf(page)).toContainText(/instances are healthy/);
   await page.getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Actions for web" }).click();
-  await page.getByRole("menuitem", { name: "Delete…" }).click();
-  await expect(dialogOf(page)).toContainText(
-    "Its instances finish their requests, then they are stopped and their disks are deleted.",
-  );
-  await page.getByRole("button", { name: "Delete service" }).click();
+  await page.getByRole("menuitem", { name: "Delete" }).click();
   await expect(web).toHaveCount(0);
 });
 

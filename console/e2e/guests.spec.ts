@@ -1,5 +1,4 @@
 import { PHONE } from "../playwright.browser";
-import { Guests } from "../simulated/guests";
 import { check, checkThemes } from "./axe";
 import { sideways } from "./page";
 import { choose, dialogOf, expect, test } from "./app";
@@ -49,15 +48,16 @@ test("refusing to destroy data returns to the form that is still open", async ({
   enter,
   cluster,
 }) => {
-  await new Guests(cluster).upload("next", "archive");
-  await enter("/clusters/self/instances");
-  await page.getByRole("button", { name: "Actions for wiki" }).click();
-  await page.getByRole("menuitem", { name: "Edit…" }).click();
-  await choose(page, "Image", "next");
-  await page.getByRole("button", { name: "Save" }).click();
+  await cluster.api("POST", "volumes", { name: "disk", bytes: 2 ** 33, image: "debian-12" });
+  await cluster.api("PATCH", "instances/wiki", { running: false });
+  await enter("/clusters/self/volumes");
+  await page.getByRole("button", { name: "Actions for disk" }).click();
+  await page.getByRole("menuitem", { name: "Attach…" }).click();
+  await choose(page, "Instance", "wiki");
+  await page.getByRole("button", { name: "Attach volume" }).click();
   await page.getByRole("button", { name: "Change nothing" }).click();
   await expect(dialogOf(page)).toContainText("The data is kept");
-  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("button", { name: "Attach volume" }).click();
   await page.getByRole("button", { name: "Accept the loss" }).click();
-  await expect(page.getByText("wiki is changed").first()).toBeVisible();
+  await expect(page.getByRole("row", { name: "disk" })).toContainText("wiki");
 });

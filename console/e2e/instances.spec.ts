@@ -31,7 +31,6 @@ test("an instance is created, stopped and deleted", async ({ page, enter }) => {
   await page.getByRole("menuitem", { name: "Stop" }).click();
   await expect(blog).toContainText("Stopped");
   await page.getByRole("button", { name: "Actions for blog" }).click();
-  await page.getByRole("menuitem", { name: "Delete…" }).click();
-  await page.getByRole("button", { name: "Delete instance" }).click();
+  await page.getByRole("menuitem", { name: "Delete" }).click();
   await expect(blog).toHaveCount(0);
 });

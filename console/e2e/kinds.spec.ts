@@ -27,8 +27,7 @@ test("a user's row opens their page, where they are edited and deleted", async (
   await click(page, "Save");
   await expect(page.getByRole("main")).toContainText("of 2 TB");
   await click(page, "Actions for chen.wei");
-  await page.getByRole("menuitem", { name: "Delete…" }).click();
-  await click(page, "Delete user");
+  await page.getByRole("menuitem", { name: "Delete" }).click();
   await expect(heading(page, "Users")).toBeVisible();
   await expect(row(page, "chen.wei")).toHaveCount(0);
 });

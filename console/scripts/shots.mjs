@@ -54,6 +54,7 @@ const PAGES = [
   ["files", "/clusters/self/files"],
   ["operations", "/clusters/self/operations"],
   ["notifications", "/clusters/self/notifications"],
+  ["trash", "/clusters/self/trash"],
   ["settings", "/settings"],
   ["settings-cluster", "/settings/cluster"],
   ["settings-subscriptions", "/settings/subscriptions"],

@@ -1,4 +1,4 @@
-import { Bell, FileText, ListChecks, Shield } from "lucide-react";
+import { Bell, FileText, ListChecks, Shield, Trash2 } from "lucide-react";
 import { SELF } from "~/platform/api/paths";
 import { type Section, about, dialog, page } from "~/platform/navigation/product";
 
@@ -23,6 +23,12 @@ export const sections: Section[] = [
     to: `${SELF}/notifications`,
     nav: { label: "Notifications", icon: Bell },
     List: page(() => import("./notifications/NotificationsPage")),
+  },
+  {
+    to: `${SELF}/trash`,
+    nav: { label: "Trash", icon: Trash2 },
+    List: page(() => import("./trash/TrashPage")),
+    reseller: true,
   },
   {
     to: "/settings/administrators",

@@ -62,7 +62,6 @@ export const dialogs = {
   "snapshot-instance": about("instances", () => import("./instances/SnapshotInstance")),
   "migrate-instance": about("instances", () => import("./instances/MigrateInstance")),
   "unblock-instance": about("instances", () => import("./instances/UnblockInstance")),
-  "delete-instance": about("instances", () => import("./instances/DeleteInstance")),
   "new-volume": dialog(() => import("./volumes/NewVolume")),
   "grow-volume": about("volumes", () => import("./volumes/GrowVolume")),
   "attach-volume": about("volumes", () => import("./volumes/AttachVolume")),
@@ -71,5 +70,4 @@ export const dialogs = {
   "snapshot-volumes": about("instances", () => import("./volumes/SnapshotVolume")),
   "replicate-volume": about("volumes", () => import("./volumes/ReplicateVolume")),
   "unblock-volume": about("volumes", () => import("./volumes/UnblockVolume")),
-  "delete-volume": about("volumes", () => import("./volumes/DeleteVolume")),
 };

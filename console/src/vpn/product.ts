@@ -60,7 +60,6 @@ export const dialogs = {
   "user-traffic": about("users", () => import("./users/TrafficDialog")),
   "user-devices": about("users", () => import("./users/DevicesDialog")),
   "revoke-user": about("users", () => import("./users/RevokeUser")),
-  "delete-user": about("users", () => import("./users/DeleteUser")),
   traffic: dialog(() => import("./users/TrafficDialog")),
   "import-panel": dialog(() => import("./panels/ImportPanel")),
 };

@@ -13,10 +13,14 @@ import { useDialog } from "~/platform/navigation/useDialog";
 import { useWriteReason } from "~/platform/session/useWriteReason";
 import { IconButton } from "~/platform/ui/IconButton";
 import { Menu, MenuItem } from "~/platform/ui/Menu";
+import { call } from "~/platform/api/client";
+import { clusterPath } from "~/platform/api/paths";
+import { reportTrashing } from "~/platform/trash/undo";
 import { type ElasticCluster, whyNoDomains, whyNoNewVersion } from "./elastic";
 
 export function ElasticMenu(props: { cluster: ElasticCluster }) {
   const { id, name, elastic } = props.cluster;
+  const { application } = elastic;
   const { show } = useDialog();
   const reason = useWriteReason("guests");
   const fixed = reason ?? whyNoNewVersion(elastic);
@@ -88,9 +92,13 @@ export function ElasticMenu(props: { cluster: ElasticCluster }) {
         danger
         icon={<Trash2 size={14} />}
         reason={reason}
-        onSelect={() => show("delete-elastic", id)}
+        onSelect={() =>
+          application
+            ? reportTrashing(application, name, call(clusterPath(id), { method: "DELETE" }))
+            : show("delete-elastic", id)
+        }
       >
-        Delete…
+        {application ? "Delete" : "Delete…"}
       </MenuItem>
     </Menu>
   );

@@ -244,9 +244,7 @@ test("the fleet leads to the list, the list to a cluster, and that to its instan
   await page.getByRole("link", { name: "shop-1" }).click();
   await expect(page.getByRole("heading", { name: "shop-1" })).toBeVisible();
   await page.getByRole("link", { name: "shop", exact: true }).click();
-  await open(page, "Delete…");
-  await expect(dialogOf(page)).toContainText("disks are deleted");
-  await page.getByRole("button", { name: "Delete service" }).click();
+  await open(page, "Delete");
   await expect(page.getByText("No elastic cluster yet")).toBeVisible();
 });
 

@@ -7,8 +7,9 @@ export function useElasticForm(cluster: Cluster, overrides: Partial<Elastic> = {
     ...cluster.elastic,
     ...overrides,
     volumes:
-      cluster.elastic?.volumes.map(({ id, path, readOnly }) => ({ volume: id, path, readOnly })) ??
-      [],
+      cluster.elastic?.volumes
+        .filter(({ automatic }) => !automatic)
+        .map(({ id, path, readOnly }) => ({ volume: id, path, readOnly })) ?? [],
     environment: {},
     userData: "",
   });

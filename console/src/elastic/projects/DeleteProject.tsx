@@ -15,16 +15,17 @@ export default function DeleteProject({ item, onClose }: Closes & { item: Projec
       item={item}
       path={apiPath("projects/{project}", item.name)}
       query={volumes ? { volumes } : {}}
-      stays={`${item.name} is being deleted`}
+      trashed="project"
       holdsData
       onClose={onClose}
     >
       <p>
-        The project's services, jobs, domains, files and versions are deleted. Its backups stay.
+        The project's services, jobs, domains, files and versions go to the trash for seven days.
+        Its backups stay.
       </p>
       {item.volumes.length > 0 ? (
         <Switch
-          label="Delete its volumes too"
+          label="Move its volumes to the trash too"
           hint={item.volumes.map(({ name }) => name).join(", ")}
           checked={volumes}
           onChange={setVolumes}

@@ -13,6 +13,7 @@ import { useItems } from "~/platform/live/hooks";
 import { useOperation } from "~/platform/operations/useOperation";
 import { useWriteReason } from "~/platform/session/useWriteReason";
 import { Button } from "~/platform/ui/Button";
+import { Check } from "~/platform/ui/CheckList";
 import { Dialog, DialogBody, DialogFooter } from "~/platform/ui/Dialog";
 import { fieldStack } from "~/platform/ui/Field";
 import { Notice } from "~/platform/ui/Notice";
@@ -34,6 +35,7 @@ interface Planned {
   pasted: Pasted;
   plan: ProjectPlan;
   confirmed: boolean;
+  takeOver: boolean;
 }
 
 const bodyOf = ({ compose, variables }: Pasted) => ({ compose, variables, source: "the console" });
@@ -41,13 +43,19 @@ const bodyOf = ({ compose, variables }: Pasted) => ({ compose, variables, source
 const requestPlan = (pasted: Pasted) =>
   call(apiPath("projects/{project}:plan", pasted.name), { method: "POST", body: bodyOf(pasted) });
 
-const startDeploy = ({ pasted, confirmed }: Planned, requestId: string) =>
+const startDeploy = ({ pasted, confirmed, takeOver }: Planned, requestId: string) =>
   call(apiPath("projects/{project}:deploy", pasted.name), {
     method: "POST",
     query: confirmed ? { destroyData: true } : {},
-    body: bodyOf(pasted),
+    body: { ...bodyOf(pasted), takeOver },
     requestId,
   });
+
+function whyNotYet({ plan, confirmed, takeOver }: Planned): string | undefined {
+  return plan.takeovers.length > 0 && !takeOver
+    ? "Agree to the takeover first."
+    : whyUnconfirmed(plan, confirmed);
+}
 
 /** Deploys a pasted Compose file after showing its plan. `id` is the project's name, or empty. */
 export default function DeployProject({ id, onClose }: Closes & { id: string }) {
@@ -55,7 +63,7 @@ export default function DeployProject({ id, onClose }: Closes & { id: string }) 
   const form = useLocalForm<Pasted>({ name: id, compose: "", variables: "" });
   const [last, setLast] = useState<Planned>();
   const planning = useAction(requestPlan, (plan, pasted) =>
-    setLast({ pasted, plan, confirmed: false }),
+    setLast({ pasted, plan, confirmed: false, takeOver: false }),
   );
   const deploying = useOperation(startDeploy);
   const locked = useWriteReason("guests");
@@ -130,6 +138,18 @@ export default function DeployProject({ id, onClose }: Closes & { id: string }) 
           ) : null}
           {planned ? (
             <Result title="Plan">
+              {planned.plan.takeovers.length > 0 ? (
+                <>
+                  <Notice tone="warn" title="This deploy takes something over.">
+                    <Lines lines={planned.plan.takeovers} />
+                  </Notice>
+                  <Check
+                    label="Take it over"
+                    checked={planned.takeOver}
+                    onChange={(takeOver) => setLast({ ...planned, takeOver })}
+                  />
+                </>
+              ) : null}
               <ProjectChanges
                 plan={planned.plan}
                 confirmed={planned.confirmed}
@@ -158,10 +178,7 @@ export default function DeployProject({ id, onClose }: Closes & { id: string }) 
         <Button
           look={planned?.plan.destroys.length ? "danger" : planned ? "primary" : "plain"}
           busy={deploying.busy}
-          reason={
-            locked ??
-            (planned ? whyUnconfirmed(planned.plan, planned.confirmed) : "Show the plan first.")
-          }
+          reason={locked ?? (planned ? whyNotYet(planned) : "Show the plan first.")}
           onClick={() => planned && void deploying.run(planned)}
         >
           Deploy

@@ -75,8 +75,8 @@ test("taking over a project from another source needs a confirmation", async ({
   await enter(`${WIKI}?dialog=deploy-project:wiki`);
   await page.getByRole("textbox", { name: "Compose file" }).fill(compose("two"));
   await button(page, "Show plan").click();
-  await expect(button(page, "Deploy")).toHaveAccessibleDescription(/Accept the consequences/);
-  await page.getByLabel("I accept these consequences").click();
+  await expect(button(page, "Deploy")).toHaveAccessibleDescription(/Agree to the takeover/);
+  await page.getByLabel("Take it over").click();
   await button(page, "Deploy").click();
   await expect(dialogOf(page)).toContainText("Deploy project wiki");
 });
@@ -114,18 +114,23 @@ test("a project's service leads back to it, and makes no version of its own", as
   await expect(button(page, "Back up")).toHaveAccessibleDescription(/no backup repository/);
 });
 
-test("a deletion destroys volumes only on request", async ({ page, enter, cluster }) => {
+test("a deletion takes the volumes along on request, and can be undone", async ({
+  page,
+  enter,
+  cluster,
+}) => {
   await deploy(cluster, "one");
   await enter(WIKI);
   await page.getByRole("button", { name: "Actions for wiki" }).click();
   await page.getByRole("menuitem", { name: "Delete…" }).click();
   await expect(button(page, "Delete project")).not.toBeDisabled();
-  await expect(dialogOf(page)).not.toContainText(/Volume '.*data' is deleted/);
-  await page.getByRole("switch", { name: "Delete its volumes too" }).click();
-  await expect(page.getByText(/Volume '.*data' is deleted/)).toBeVisible();
+  await page.getByRole("switch", { name: "Move its volumes to the trash too" }).click();
   await button(page, "Delete project").click();
   await cluster.advance(30_000);
   await expect(page.getByText("No project yet")).toBeVisible();
+  await page.getByRole("link", { name: "Trash" }).click();
+  await button(page, "Restore wiki").click();
+  await expect(page.getByText("wiki is restored")).toBeVisible();
 });
 
 test("the logs of a project leave out other services", async ({ page, enter, cluster }) => {

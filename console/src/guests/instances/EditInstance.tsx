@@ -47,7 +47,11 @@ export default function EditInstance({ item, onClose }: { item: Instance; onClos
       <form.Select
         name="image"
         label="Image"
-        hint={vm ? "Choose an ISO to insert it, or None to eject it. The disk stays." : undefined}
+        hint={
+          vm
+            ? "Choose an ISO to insert it, or None to eject it. The disk stays."
+            : "A new image replaces the files outside its volumes. They go to the trash."
+        }
         none={vm ? "None" : undefined}
         choices={byId(images)}
       />

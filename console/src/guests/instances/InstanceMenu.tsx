@@ -19,6 +19,10 @@ import { type DialogKind, useDialog } from "~/platform/navigation/useDialog";
 import { useWriteReason } from "~/platform/session/useWriteReason";
 import { IconButton } from "~/platform/ui/IconButton";
 import { Menu, MenuItem, MenuLine } from "~/platform/ui/Menu";
+import { call } from "~/platform/api/client";
+import { apiPath } from "~/platform/api/paths";
+import { reportTrashing, warnUndeleted } from "~/platform/trash/undo";
+import { showToast } from "~/platform/ui/toasts";
 import { INSTANCES_PAGE } from "./guest";
 import { useMigration } from "./useMigration";
 import { useRestart, useRun } from "./useRun";
@@ -28,7 +32,6 @@ interface Entry {
   label: string;
   icon: LucideIcon;
   dialog: DialogKind;
-  danger?: boolean;
   /** Why it does not apply to this instance. */
   reason?(instance: Instance): string | undefined;
 }
@@ -39,7 +42,6 @@ const ENTRIES: readonly Entry[] = [
   { label: "Clone…", icon: Copy, dialog: "clone-instance", reason: ownedReason },
   { label: "Make an image…", icon: Camera, dialog: "snapshot-instance" },
   { label: "Unblock…", icon: LockOpen, dialog: "unblock-instance", reason: unblockReason },
-  { label: "Delete…", icon: Trash2, dialog: "delete-instance", danger: true },
 ];
 
 /** The actions menu of an instance. */
@@ -98,15 +100,32 @@ export function InstanceMenu(props: { instance: Instance }) {
         <MenuItem
           key={entry.dialog}
           icon={<entry.icon size={14} />}
-          danger={entry.danger}
           reason={reason ?? entry.reason?.(instance)}
           onSelect={() => show(entry.dialog, instance.id)}
         >
           {entry.label}
         </MenuItem>
       ))}
+      <MenuItem
+        icon={<Trash2 size={14} />}
+        danger
+        reason={reason}
+        onSelect={() => remove(instance)}
+      >
+        Delete
+      </MenuItem>
     </Menu>
   );
+}
+
+/** A member of an elastic cluster does not go to the trash, because its cluster replaces it. */
+function remove({ id, name, cluster }: Instance): void {
+  const deletion = call(apiPath("instances/{instance}", id), { method: "DELETE" });
+  if (cluster === "") {
+    reportTrashing("instance", name, deletion);
+  } else {
+    deletion.then(() => showToast(`${name} is being deleted`), warnUndeleted(name));
+  }
 }
 
 function ownedReason({ cluster }: Instance): string | undefined {

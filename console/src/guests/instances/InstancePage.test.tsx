@@ -88,17 +88,15 @@ test("a migration is refused with its reason, cancelled, and done", async ({ pag
   await expect(database).toContainText("ams-2");
 });
 
-test("deleting a virtual machine names its root volume", async ({ page, enter }) => {
+test("a deleted virtual machine returns with Undo", async ({ page, enter }) => {
   await enter(LIST);
-  await act(page, "database", "Delete…");
-  await expect(dialogOf(page)).toContainText("Volume 'database-root' is deleted with its data");
+  await act(page, "database", "Delete");
+  await expect(page.getByText("database is in the trash")).toBeVisible();
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect(page.getByRole("button", { name: "Actions for database" })).toBeVisible();
 });
 
-test("a container's new image is saved only after a confirmation", async ({
-  page,
-  enter,
-  cluster,
-}) => {
+test("a container's new image is saved without a question", async ({ page, enter, cluster }) => {
   const imageOf = async () =>
     (await cluster.api<{ imageName: string }>("GET", "instances/wiki")).imageName;
   const before = await imageOf();
@@ -106,13 +104,8 @@ test("a container's new image is saved only after a confirmation", async ({
   await enter(LIST);
   await act(page, "wiki", "Edit…");
   await choose(page, "Image", "next");
+  await expect(dialogOf(page)).toContainText("go to the trash");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("is replaced by the new image")).toBeVisible();
-  await page.getByRole("button", { name: "Change nothing" }).click();
-  await expect(dialogOf(page)).toContainText("The data is kept");
-  expect(await imageOf()).toBe(before);
-  await page.getByRole("button", { name: "Save" }).click();
-  await page.getByRole("button", { name: "Accept the loss" }).click();
   await expect(page.getByText("wiki is changed").first()).toBeVisible();
   expect(await imageOf()).not.toBe(before);
 });

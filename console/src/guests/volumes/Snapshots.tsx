@@ -53,11 +53,7 @@ export function VolumeSnapshots({ volume }: { volume: Volume }) {
       reason={unreadyReason(volume)}
       take={() => show("snapshot-volume", id)}
       rollBack={(name) =>
-        sender(
-          "POST",
-          apiPath("volumes/{volume}/snapshots/{snapshot}:rollback", id, name),
-          CONFIRMED,
-        )
+        sender("POST", apiPath("volumes/{volume}/snapshots/{snapshot}:rollback", id, name))
       }
       remove={(name) =>
         sender("DELETE", apiPath("volumes/{volume}/snapshots/{snapshot}", id, name), CONFIRMED)
@@ -102,7 +98,6 @@ export function InstanceSnapshots({
         sender(
           "POST",
           apiPath("instances/{instance}/volume-snapshots/{snapshot}:rollback", id, name),
-          CONFIRMED,
         )
       }
       remove={(name) =>
@@ -202,7 +197,7 @@ function Confirm(props: {
         <FieldStack>
           <p>
             {rollback
-              ? `Everything written to ${owner.data} since ${exact(snapshot.at)} is lost.`
+              ? `This returns ${owner.data} to ${exact(snapshot.at)}. The present data goes to the trash for seven days.`
               : "You can no longer roll back to it. The present data does not change."}
           </p>
           <FormProblem problem={action.problem} onAgain={() => void action.again()} />
@@ -213,7 +208,7 @@ function Confirm(props: {
           Cancel
         </Button>
         <Button
-          look="danger"
+          look={rollback ? "primary" : "danger"}
           busy={action.busy}
           reason={reason}
           onClick={() => void action.run(undefined)}

@@ -12,7 +12,7 @@ import {
   Unlink,
 } from "lucide-react";
 import { useEffect } from "react";
-import { sender } from "~/platform/api/client";
+import { call, sender } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
 import type { Volume } from "~/platform/api/types/instance";
 import { type DialogKind, useDialog } from "~/platform/navigation/useDialog";
@@ -22,13 +22,13 @@ import { ROOT } from "~/guests/instances/guest";
 import { IconButton } from "~/platform/ui/IconButton";
 import { Menu, MenuItem } from "~/platform/ui/Menu";
 import { warn } from "~/platform/ui/toasts";
+import { reportTrashing } from "~/platform/trash/undo";
 
 /** An entry that opens a dialog to change the volume. */
 interface Entry {
   label: string;
   icon: LucideIcon;
   dialog: DialogKind;
-  danger?: boolean;
   /** Why it does not apply to this volume. */
   reason?(volume: Volume): string | undefined;
 }
@@ -40,7 +40,6 @@ const ENTRIES: readonly Entry[] = [
   { label: "Take a snapshot…", icon: Camera, dialog: "snapshot-volume", reason: unreadyReason },
   { label: "Replication…", icon: Copy, dialog: "replicate-volume", reason: replicationReason },
   { label: "Unblock…", icon: LockOpen, dialog: "unblock-volume", reason: unblockReason },
-  { label: "Delete…", icon: Trash2, dialog: "delete-volume", danger: true, reason: attachedReason },
 ];
 
 /** The actions menu of a volume. */
@@ -85,15 +84,26 @@ export function VolumeMenu(props: { volume: Volume }) {
         <MenuItem
           key={entry.dialog}
           icon={<entry.icon size={14} />}
-          danger={entry.danger}
           reason={reason ?? entry.reason?.(volume)}
           onSelect={() => show(entry.dialog, volume.id)}
         >
           {entry.label}
         </MenuItem>
       ))}
+      <MenuItem
+        icon={<Trash2 size={14} />}
+        danger
+        reason={reason ?? attachedReason(volume)}
+        onSelect={() => remove(volume)}
+      >
+        Delete
+      </MenuItem>
     </Menu>
   );
+}
+
+function remove({ id, name }: Volume): void {
+  reportTrashing("volume", name, call(apiPath("volumes/{volume}", id), { method: "DELETE" }));
 }
 
 export function unreadyReason({ status }: Volume): string | undefined {

@@ -10,7 +10,7 @@ async function act(page: Page, volume: string, entry: string): Promise<void> {
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
-test("a used volume is deleted only after a confirmation", async ({ page, enter, cluster }) => {
+test("a volume is grown, attached, detached and deleted", async ({ page, enter, cluster }) => {
   await enter(`${LIST}?dialog=new-volume`);
   await page.getByLabel("Name").fill("logs");
   await page.getByLabel("Size").fill("10G");
@@ -38,9 +38,7 @@ test("a used volume is deleted only after a confirmation", async ({ page, enter,
   await cluster.api("PATCH", "instances/wiki", { running: false });
   await cluster.advance(3000);
   await page.getByRole("button", { name: "Detach volume" }).click();
-  await act(page, "logs", "Delete…");
-  await expect(dialogOf(page)).toContainText("Volume 'logs' is deleted with its data");
-  await page.getByRole("button", { name: "Delete volume" }).click();
+  await act(page, "logs", "Delete");
   await expect(logs).toHaveCount(0);
 });
 
@@ -93,7 +91,7 @@ test("a snapshot is taken, rolled back to and deleted", async ({ page, enter }) 
   await page.getByRole("button", { name: "Take snapshot" }).click();
   await page.getByRole("button", { name: "Done" }).click();
   await page.getByRole("button", { name: "Roll back to clean" }).click();
-  await expect(dialogOf(page)).toContainText("is lost");
+  await expect(dialogOf(page)).toContainText("goes to the trash");
   await page.getByRole("button", { name: "Roll back", exact: true }).click();
   await page.getByRole("button", { name: "Done" }).click();
   await page.getByRole("button", { name: "Delete clean" }).click();

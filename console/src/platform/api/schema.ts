@@ -2304,6 +2304,7 @@ export interface Mount {
   readOnly: boolean;
   bus?: "scsi" | "virtio" | "sata";
   serial?: string;
+  automatic?: boolean;
 }
 
 export interface Network {
@@ -4139,6 +4140,7 @@ export interface Volume {
   instanceName: string;
   path: string;
   sharedWith?: string[];
+  automatic?: boolean;
   holdsData: boolean;
   replication: null | Replication;
   snapshots: Snapshot[];

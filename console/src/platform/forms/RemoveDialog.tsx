@@ -15,6 +15,7 @@ import { Notice } from "~/platform/ui/Notice";
 import { Skeleton } from "~/platform/ui/Skeleton";
 import { Switch } from "~/platform/ui/Switch";
 import { showToast } from "~/platform/ui/toasts";
+import { type TrashedKind, showTrashed } from "~/platform/trash/undo";
 import { DataLoss } from "./DataLoss";
 import { FormProblem } from "./FormProblem";
 import { PlanView } from "./PlanView";
@@ -37,12 +38,14 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   holdsData?: boolean;
   /** The success message if the resource itself remains; without it, the resource is dropped. */
   stays?: string;
+  /** What the trash calls it, if it goes there. The toast then offers to undo the removal. */
+  trashed?: TrashedKind;
   /** Why it cannot be removed yet. */
   reason?: string | undefined;
   children?: ReactNode;
   onClose(): void;
 }) {
-  const { kind, item, path, query, planned = false, stays, onClose } = props;
+  const { kind, item, path, query, planned = false, stays, trashed, onClose } = props;
   const asks = planned || (props.holdsData ?? false);
   const [forced, setForced] = useState(false);
   const { store } = useLive();
@@ -65,13 +68,18 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
       requestId,
     });
   const done = useCallback(() => {
+    if (trashed !== undefined) {
+      showTrashed(trashed, item.name);
+      onClose();
+      return;
+    }
     if (stays === undefined) {
       const known = store.list(kind).items.get(item.id)?.revision ?? item.revision;
       store.remove(kind, item.id, known);
     }
     showToast(stays ?? `${item.name} is removed`);
     onClose();
-  }, [store, kind, item, stays, onClose]);
+  }, [store, kind, item, stays, trashed, onClose]);
   const action = useAction(send, done);
   const waiting = asks && plan.isPending;
   const refusal = plan.data?.refusal;

@@ -7,10 +7,10 @@ import { type Stream, type StreamState, openStream } from "./stream";
 
 /** A linked cluster has no pages for projects here, and may be too old to know that kind. */
 const GROUP = KIND_NAMES.filter(
-  (kind) => kind !== "users" && (kind !== "projects" || linked === undefined),
+  (kind) => kind !== "users" && kind !== "trash" && (kind !== "projects" || linked === undefined),
 );
 
-/** Opens the event stream that all pages share. Users have a separate stream. */
+/** Opens the event stream that all pages share. Users and the trash have their own. */
 export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }) {
   const { onSignedOut } = props;
   const [store] = useState(() => new LiveStore((flush) => void setTimeout(flush, 16)));

@@ -5,6 +5,7 @@ import type {
   Node,
   NodeMetrics,
   Project,
+  Trash,
 } from "~/platform/api/types/cluster";
 import type { Flavor, Image, Instance, Pool, Volume } from "~/platform/api/types/instance";
 import type { Exit, Inbound, Route, SplitList, User } from "~/platform/api/types/vpn";
@@ -32,6 +33,7 @@ export interface Kinds {
   pools: Pool;
   operations: Operation;
   events: Event;
+  trash: Trash;
 }
 
 export type KindName = keyof Kinds;
@@ -55,6 +57,7 @@ export const KIND_NAMES: readonly KindName[] = [
   "pools",
   "operations",
   "events",
+  "trash",
 ];
 
 /**

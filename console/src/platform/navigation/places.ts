@@ -33,6 +33,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Files", `${MAP}/files`, "config"),
   ...at("Firewall", `${MAP}/firewall`, "firewall"),
   ...at("Operations", `${MAP}/operations`, "operation", "operations"),
+  ...at("Trash", `${MAP}/trash`, "trash"),
   ...at("Notifications", `${MAP}/notifications`, "events"),
   ...at("Cluster settings", "/settings/cluster", "address", "backup", "cluster delete"),
   ...at("Alert settings", "/settings/alerts", "mail", "webhook"),

@@ -1,5 +1,6 @@
 import { Toast } from "@base-ui/react/toast";
 import { CircleAlert, CircleCheck, X } from "lucide-react";
+import { Button } from "./Button";
 import { IconButton } from "./IconButton";
 import styles from "./ToastList.module.css";
 import { toasts as manager } from "./toasts";
@@ -30,6 +31,7 @@ function List() {
           <Toast.Title className={styles["title"]} />
           <Toast.Description className={styles["text"]} />
         </div>
+        <Toast.Action render={<Button size="small" />} className={styles["close"]} />
         <Toast.Close
           render={<IconButton size="small" name="Dismiss" icon={<X size={14} />} />}
           className={styles["close"]}

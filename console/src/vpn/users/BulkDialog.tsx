@@ -97,7 +97,7 @@ function Results({ request, items, applied }: Outcome) {
         {applied ? "changed" : "would change"}
         {failed.length > 0 ? `; ${failed.length} ${applied ? "failed" : "would fail"}.` : "."}
         {deletes
-          ? " Deleted users are disconnected and their subscription URLs stop working. This cannot be undone."
+          ? " Deleted users are disconnected and their subscription URLs stop working. The trash keeps them for seven days."
           : ""}
       </Notice>
       {rows.length > 0 ? (

@@ -91,9 +91,9 @@ export function UserMenu(props: {
         icon={<Trash2 size={14} />}
         danger
         reason={reason}
-        onSelect={() => show("delete-user", user.id)}
+        onSelect={() => onVerb(user, "delete")}
       >
-        Delete…
+        Delete
       </MenuItem>
     </Menu>
   );

@@ -23,7 +23,10 @@ test("an edit sends only what was changed", async ({ page, enter, network }) => 
   await expect(row(page, "amelie.laurent")).toContainText("of 1.5 TB");
 });
 
-test("a limited user is reset, disabled, enabled and deleted", async ({ page, enter }) => {
+test("a limited user is reset, disabled, enabled, deleted and restored", async ({
+  page,
+  enter,
+}) => {
   await enter(`${PAGE}?q=farid`);
   const farid = row(page, "farid.rahimi");
   const act = async (name: string) => {
@@ -37,9 +40,10 @@ test("a limited user is reset, disabled, enabled and deleted", async ({ page, en
   await expect(farid).toContainText("Disabled");
   await act("Enable");
   await expect(farid).toContainText("Active");
-  await act("Delete…");
-  await page.getByRole("button", { name: "Delete user" }).click();
+  await act("Delete");
   await expect(page.getByText("No users match")).toBeVisible();
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect(farid).toContainText("Active");
 });
 
 test("a deletion's late answer does not reopen the user", async ({ page, enter, network }) => {
@@ -53,11 +57,10 @@ test("a deletion's late answer does not reopen the user", async ({ page, enter, 
   };
   await enter(`${PAGE}/chen.wei`);
   await page.getByRole("button", { name: "Actions for chen.wei" }).click();
-  await page.getByRole("menuitem", { name: "Delete…" }).click();
-  await page.getByRole("button", { name: "Delete user" }).click();
+  await page.getByRole("menuitem", { name: "Delete" }).click();
   await expect(row(page, "amelie.laurent")).toBeVisible();
   held.forEach((release) => release());
-  await expect(page.getByText("chen.wei is removed")).toBeVisible();
+  await expect(page.getByText("chen.wei is in the trash")).toBeVisible();
   expect(location.pathname).toBe(PAGE);
 });
 

@@ -5,6 +5,7 @@ import { asProblem } from "~/platform/api/problem";
 import type { User } from "~/platform/api/types/vpn";
 import { useLive } from "~/platform/live/hooks";
 import { showToast, warn } from "~/platform/ui/toasts";
+import { showTrashed } from "~/platform/trash/undo";
 
 export type UserVerb = "enable" | "disable" | "reset" | "delete";
 
@@ -23,10 +24,11 @@ export function useUserVerbs(): (user: User, verb: UserVerb) => void {
       const done = (next: User | undefined) => {
         if (next === undefined) {
           store.remove("users", user.id, user.revision);
+          showTrashed("user", user.name);
         } else {
           store.put("users", next);
+          showToast(`${user.name} is ${DONE[verb]}`);
         }
-        showToast(`${user.name} is ${DONE[verb]}`);
       };
       send(user, verb).then(done, (error: unknown) =>
         warn(`${user.name} is not ${DONE[verb]}`, asProblem(error).detail),

@@ -7,6 +7,8 @@ export type {
   Domain,
   Project,
   ProjectPlan,
+  RestoredFromTrash,
+  Trash,
   Time,
   Node,
   NodeHistory,
