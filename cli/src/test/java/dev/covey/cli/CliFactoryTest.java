@@ -145,7 +145,7 @@ final class CliFactoryTest {
 
     @Test
     void aDestructiveCommandWithoutATerminalRequiresYes() {
-        assertThat(run("user", "delete", "anna", "--server", "https://127.0.0.1:1", "--token", "t"))
+        assertThat(run("user", "revoke", "anna", "--server", "https://127.0.0.1:1", "--token", "t"))
                 .as(() -> err.toString())
                 .isEqualTo(2);
         assertThat(err.toString()).contains("--yes");

@@ -495,7 +495,9 @@ final class ApplyCommandTest {
                 - {kind: cluster, name: shop}
                 - {kind: user, name: ben}
                 """;
-        assertThat(refused(2, kept, "--prune")).contains("- user 'no'", "--yes");
+        assertThat(refused(2, kept, "--prune"))
+                .contains("- cluster 'relay'", "--yes")
+                .doesNotContain("user 'no'");
         assertThat(apply(kept, "--prune", "--yes").succeeded())
                 .contains("user 'no' deleted", "cluster 'relay' deleted", "1 created, 0 updated, 2 deleted");
         assertThat(refused(4, "{kind: volume, name: box-root}")).contains("root disk");

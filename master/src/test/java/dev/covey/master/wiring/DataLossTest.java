@@ -47,14 +47,7 @@ import tools.jackson.databind.JsonNode;
 final class DataLossTest {
     /** A request, the same as a command, and what both must say. */
     private static final String DESTRUCTIVE = """
-            PATCH instances/blog {'image': 'next'} | instance update blog --image next --no-wait | 'blog' is replaced
-            DELETE instances/blog | instance delete blog | own disk of instance 'blog' is deleted
-            DELETE instances/vm | instance delete vm | Volume 'vm-root' is deleted with its data
-            DELETE volumes/data | volume delete data | 'data' is deleted with its data and 1 snapshot
-            DELETE volumes/shared | volume delete shared | Volume 'shared' is deleted
             DELETE volumes/data/snapshots/old | volume delete-snapshot data old --no-wait | Snapshot 'old'
-            POST volumes/data/snapshots/old:rollback | volume rollback data old --no-wait | since snapshot 'old'
-            POST operations/failed:retry {} | operation retry failed --no-wait | since snapshot 'old'
             PATCH volumes/away {'replicateTo': ''} | volume update away --replicate-to= --no-wait | loses its replica
             DELETE nodes/w3 | node remove w3 | Volume 'away' loses its replica
             DELETE nodes/w1?compromised=true | node remove w1 --compromised --no-wait | 'blog' is lost with its worker
@@ -103,8 +96,6 @@ final class DataLossTest {
         cluster.seed
                 .create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("w1")))
                 .create("shared", VolumeSpec.of(1L << 30, "nas", new VolumeSpec.Origin("w1", "", "shared-0")));
-        operation(
-                "failed", "volume-rollback", Map.of("volume", "data", "snapshot", "old"), OperationStatus.State.FAILED);
 
         cluster.write(
                 "POST backup-repositories {'name': 'vault', 'to': '/srv/a', 'passphrase': '12345678', 'node': 'w1'}");
@@ -142,22 +133,6 @@ final class DataLossTest {
                         spec -> spec.with(spec.options().withVolumes(List.of(new VolumeMount("stale", "/data")))))
                 .change(GuestKinds.VOLUME, "stale", spec -> spec.attachedTo(db))
                 .status(CoreKinds.NODE, "w4", new NodeStatus(NodeStatus.State.LOST, cluster.now(), "", "1", List.of()));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            POST volumes/files:detach | volume detach files | outdated copy of its data
-            PATCH instances/search {'class': 'keep'} | instance update search --class keep --no-wait | no longer fails
-            """)
-    void soDoesAChangeThatEndsAProtection(String request, String command, String loss) {
-        cluster.write("POST volumes {'name': 'files', 'bytes': 536870912}");
-        String settings = "'image': 'web', 'running': false, 'volumes': [{'volume': 'files', 'path': '/data'}]";
-        for (String fields : List.of("'name': 'wiki', 'protect': true", "'name': 'search', 'class': 'singleton'")) {
-            String id = cluster.write("POST instances {%s, %s}".formatted(fields, settings));
-            cluster.seed.status(GuestKinds.INSTANCE, id, new InstanceStatus(InstanceStatus.State.STOPPED, "w1", ""));
-        }
-
-        aChangeThatDestroysDataIsMarkedAndNeedsAConfirmation(request, command, loss);
     }
 
     static Stream<Arguments> attachmentsToContainers() {
@@ -271,6 +246,11 @@ final class DataLossTest {
                 "POST nodes/w2:maintenance",
                 "PATCH volumes/stale {'maxDataLossMinutes': 30}",
                 "DELETE volumes/unused",
+                "DELETE volumes/data",
+                "DELETE volumes/shared",
+                "PATCH instances/lock {'image': 'next'}",
+                "DELETE instances/blog",
+                "DELETE instances/vm",
                 "DELETE images/pulled",
                 "DELETE instances/member",
                 "DELETE backup-repositories/vault",
@@ -299,10 +279,9 @@ final class DataLossTest {
 
     @Test
     void aBulkRequestRefusesOnlyTheItemsThatDestroyData() {
-        cluster.write("POST volumes {'name': 'unused', 'bytes': 8388608}");
-        String request = "POST volumes:bulk {'action': 'delete', 'items': [{'name': 'data'}, {'name': 'unused'}]}";
+        String request = "POST images:bulk {'action': 'delete', 'items': [{'name': 'saved'}, {'name': 'next'}]}";
         JsonNode planned = cluster.send(request, "plan=true").json();
-        assertThat(planned.at("/items/0/destroys/0").asString()).contains("Volume 'data'");
+        assertThat(planned.at("/items/0/destroys/0").asString()).contains("a snapshot of instance 'gone'");
         assertThat(planned.at("/items/1/destroys").isMissingNode()).isTrue();
 
         JsonNode tried = cluster.send(request, "").json();
@@ -314,7 +293,7 @@ final class DataLossTest {
                         .asString())
                 .isEqualTo("changed");
 
-        String command = "instance update --filter name=blog --image next";
+        String command = "instance update --filter name=own --disposable-disk --no-wait";
         assertThat(cluster.covey(command + " --plan").succeeded()).contains("! Needs a confirmation: ");
         assertThat(cluster.covey(command).err()).contains("! Needs a confirmation: ", "--yes");
         assertThat(cluster.covey(command + " --yes").succeeded()).contains("1 changed");
@@ -322,11 +301,8 @@ final class DataLossTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            {kind: instance, name: blog, image: next} | --resend | 'blog' is replaced
-            {kind: instance, name: blog, image: next, keypair: ops} | --resend | 'blog' is replaced
             {kind: instance, name: idle, running: true} | --resend | 'idle' is deleted
-            {kind: instance, name: blog} | --prune | 'vm-root' is deleted
-            {kind: volume, name: copied}, {kind: volume, name: stale} | --prune | 'data' is deleted
+            {kind: instance, name: idle, running: true, keypair: ops} | --resend | 'idle' is deleted
             """)
     void applyMarksTheChangeAndWritesNothingWithoutAConfirmation(String document, String option, String loss)
             throws IOException {
@@ -341,15 +317,6 @@ final class DataLossTest {
 
         cluster.covey(apply + " --yes").succeeded();
         assertThat(cluster.covey(apply + " --plan").succeeded()).doesNotContain("Needs a confirmation");
-    }
-
-    @Test
-    void applyMarksAnImageThatTheSameFileCreates() throws IOException {
-        String apply =
-                apply("{kind: image, name: new, reference: example.org/web}, {kind: instance, name: blog, image: new}");
-        Map<String, Long> before = rows();
-        assertThat(cluster.covey(apply).err()).contains("'blog' is replaced by the new image", "--yes");
-        assertThat(rows()).isEqualTo(before);
     }
 
     /** Returns the command that applies these documents, after a keypair that does not exist yet. */

@@ -117,18 +117,20 @@ final class DerivedCommandsTest {
     }
 
     @Test
-    void aWriteByFilterNeedsAConfirmation() {
+    void aWriteByFilterNeedsAConfirmationUnlessTheTrashCanUndoIt() {
         covey("user create anna --label plan=trial");
         covey("user create ben --label plan=trial");
         covey("user create carl");
-        Ended unconfirmed = tried("user delete --filter labels.plan=trial");
+        Ended unconfirmed = tried("user revoke --filter labels.plan=trial");
         assertThat(unconfirmed.exit()).isEqualTo(USAGE);
         assertThat(unconfirmed.err()).contains("--yes", "2 users (anna, ben)");
+        assertThat(tried("user delete --all").err()).contains("--yes", "3 users");
         assertThat(tried("user delete carl --filter labels.plan=trial --yes").exit())
                 .isEqualTo(USAGE);
         assertThat(names("user list")).containsExactly("anna", "ben", "carl");
 
-        assertThat(covey("user delete --filter labels.plan=trial --yes")).contains("2 users matched; 2 changed.");
+        assertThat(covey("user delete --filter labels.plan=trial"))
+                .contains("2 users matched; 2 changed.", "covey trash list");
         assertThat(names("user list")).containsExactly("carl");
     }
 

@@ -143,7 +143,7 @@ final class ServicesAndJobsTest {
         assertThat(covey("job runs report")).contains("report-run-1");
 
         assertThat(covey("job delete report --plan")).contains("Its volumes are kept.");
-        assertThat(covey("job delete report --yes --no-wait")).contains("Job 'report' deleted.");
+        assertThat(covey("job delete report --yes --no-wait")).contains("Job 'report' is in the trash.");
         assertThat(names("jobs")).isEmpty();
     }
 

@@ -1,6 +1,7 @@
 package dev.covey.cli.command.trash;
 
 import dev.covey.cli.api.Api;
+import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.ApiField;
@@ -94,7 +95,7 @@ public final class TrashCommands {
             output.plan(options.client().post(path + "?plan=true", body));
             return;
         }
-        var restored = Api.RestoredFromTrash.of(options.client().post(path, body));
+        var restored = Api.RestoredFromTrash.of(post(options, path, body));
         CellFormatter.texts(restored.notes()).forEach(output::note);
         if (restored.kind().equals("operation")) {
             follow.awaitResult(
@@ -107,6 +108,16 @@ public final class TrashCommands {
         output.done(restored, "Restored %s '%s'.".formatted(restored.kind(), CellFormatter.text(restored.name())));
         if (follow.waitOptions.wait) {
             new RestoreWaiter(options, follow.waitOptions, clock).await(restored);
+        }
+    }
+
+    private static ApiReply post(GlobalOptions options, String path, Api.RestoreFromTrashRequest body) {
+        try {
+            return options.client().post(path, body);
+        } catch (CliException e) {
+            throw e.code().equals("name_taken")
+                    ? new CliException(e.exit(), e.getMessage() + " Use --as NEW.", e.problem())
+                    : e;
         }
     }
 
