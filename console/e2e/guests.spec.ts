@@ -59,5 +59,5 @@ test("refusing to destroy data returns to the form that is still open", async ({
   await expect(dialogOf(page)).toContainText("The data is kept");
   await page.getByRole("button", { name: "Attach volume" }).click();
   await page.getByRole("button", { name: "Accept the loss" }).click();
-  await expect(page.getByRole("row", { name: "disk" })).toContainText("wiki");
+  await expect(page.getByRole("row", { name: /^disk/ })).toContainText("wiki");
 });

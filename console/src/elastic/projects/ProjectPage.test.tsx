@@ -129,7 +129,7 @@ test("a deletion takes the volumes along on request, and can be undone", async (
   await cluster.advance(30_000);
   await expect(page.getByText("No project yet")).toBeVisible();
   await page.getByRole("link", { name: "Trash" }).click();
-  await button(page, "Restore wiki").click();
+  await page.getByRole("button", { name: "Restore wiki" }).click();
   await expect(page.getByText("wiki is restored")).toBeVisible();
 });
 

@@ -142,7 +142,7 @@ final class ServicesAndJobsTest {
         assertThat(covey("job run report --no-wait")).contains("report-run-1");
         assertThat(covey("job runs report")).contains("report-run-1");
 
-        assertThat(covey("job delete report --plan")).contains("Its volumes are kept.");
+        assertThat(covey("job delete report --plan")).contains("It can be restored from the trash");
         assertThat(covey("job delete report --yes --no-wait")).contains("Job 'report' is in the trash.");
         assertThat(names("jobs")).isEmpty();
     }

@@ -2,6 +2,7 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeStatus;
@@ -110,7 +111,7 @@ final class TrashCommandsTest {
         cluster.instance("blog", "w1", "'image': 'web'");
         cluster.instance("vm", "w1", "'image': 'debian'");
 
-        assertThat(covey("apply --prune --no-wait -f " + file("all.yaml", "{kind: instance, name: blog}")))
+        assertThat(covey("apply --prune -f " + file("all.yaml", "{kind: instance, name: blog}")))
                 .contains("covey trash restore instance/vm");
     }
 
@@ -135,14 +136,14 @@ final class TrashCommandsTest {
 
     @Test
     void aTakeoverNeedsItsOwnFlag() throws IOException {
-        cluster.write("POST services {'name': 'blog-web', 'image': 'web', 'memoryBytes': 268435456}");
+        cluster.seed.create("blog", ProjectSpec.EMPTY.withSource("laptop:/srv/blog/compose.yaml"));
         String compose = " -f " + file("compose.yaml", "name: blog\nservices: {web: {image: nginx}}");
 
         assertThat(covey("project deploy --plan" + compose))
                 .contains("! Needs --take-over: ")
                 .doesNotContain("Needs a confirmation");
         assertThat(refused(2, "project deploy --yes --no-wait" + compose)).contains("Add --take-over");
-        assertThat(refused(2, "apply --yes --no-wait" + compose)).contains("Add --take-over");
+        assertThat(refused(2, "apply --yes" + compose)).contains("Add --take-over");
         assertThat(covey("project deploy --take-over --no-wait" + compose)).contains("has started");
     }
 }
