@@ -37,7 +37,9 @@ public final class TrashSpaceController implements Controller {
     private static final Duration SETTLING = Duration.ofSeconds(45);
 
     private final List<String> leftRows;
-    private final Map<Disk, Long> relievedAt = new HashMap<>();
+
+    /** By worker, because its pools and its containers may be on one disk. */
+    private final Map<String, Long> relievedAt = new HashMap<>();
 
     /** A pool of a worker. The pool {@code roots} stands for the disk of its containers. */
     private record Disk(String node, String pool) {}
@@ -92,7 +94,7 @@ public final class TrashSpaceController implements Controller {
         }
         relievedAt.values().removeIf(at -> context.nanos() - at >= SETTLING.toNanos());
         List<Share> shares = onFullDisks(resources)
-                .filter(share -> !relievedAt.containsKey(share.disk()))
+                .filter(share -> !relievedAt.containsKey(share.disk().node()))
                 .filter(share -> resources
                         .get(CoreKinds.TRASH, share.entry())
                         .filter(entry -> entry.spec().cause().isRequested())
@@ -125,7 +127,7 @@ public final class TrashSpaceController implements Controller {
             }
             lacking -= share.bytes();
         }
-        relievedAt.put(disk, context.nanos());
+        relievedAt.put(disk.node(), context.nanos());
         context.event(
                 builder,
                 new EventSpec(
