@@ -47,7 +47,7 @@ record PendingUsageCommit(Map<NodeLedger, Part> parts, List<RowMutation> deletio
     /**
      * Asserts that the marks are unchanged, and writes marks, counters and history at one revision.
      *
-     * @param counters lacks the users who have been deleted
+     * @param counters lacks the users who have been deleted for good
      * @param ownerOf returns the id of a user's owner; empty for none
      */
     StoreTransaction transaction(

@@ -136,7 +136,7 @@ final class UsageLedger {
         BatchResult result = ledger.take(
                 batch,
                 coefficientMilli,
-                n -> catalog.account(n).isPresent() || formerOwners.containsKey(n),
+                n -> catalog.account(n).isPresent() || formerOwners.containsKey(n) || isInTrash(n),
                 nanos,
                 now);
         if (result != BatchResult.KNOWN_ALREADY) {
@@ -171,24 +171,35 @@ final class UsageLedger {
     }
 
     /**
-     * Deletes the counter of a deleted user, unless the trash has the user.
+     * Deletes the counter of a deleted user, unless the trash has the user. That user may return, so their last traffic
+     * still counts.
      *
      * @param owner the id of the administrator who is still charged for their traffic; empty for none
      */
     void forgetUser(long number, String owner) {
-        if (owner.isEmpty()) {
-            nodes.values().forEach(node -> node.forget(number));
+        boolean trashed = isInTrash(number);
+        if (owner.isEmpty() && !trashed) {
+            dropTraffic(number);
         } else {
             formerOwners.put(number, owner);
         }
         if (formerOwners.size() > MAX_FORMER_OWNERS) {
-            forgetUser(formerOwners.pollFirstEntry().getKey(), "");
+            dropTraffic(formerOwners.pollFirstEntry().getKey());
         }
-        counters.remove(number);
         outstanding.remove(number);
-        if (!TrashRows.holds(store.view(), UsageCounter.row(number))) {
+        if (!trashed) {
+            counters.remove(number);
             deletions.add(new RowMutation.Delete(UsageCounter.row(number)));
         }
+    }
+
+    private void dropTraffic(long number) {
+        nodes.values().forEach(node -> node.forget(number));
+        counters.remove(number);
+    }
+
+    private boolean isInTrash(long number) {
+        return TrashRows.holds(store.view(), UsageCounter.row(number));
     }
 
     /** Deletes the mark of a deleted node. */
@@ -269,9 +280,8 @@ final class UsageLedger {
         asking = true;
         Map<Long, UsageCounter> totals = going.counters(this::counter);
         totals.keySet()
-                .removeIf(number -> (formerOwners.containsKey(number)
-                                && catalog.account(number).isEmpty())
-                        || !counters.containsKey(number));
+                .removeIf(number ->
+                        (catalog.account(number).isEmpty() && !isInTrash(number)) || !counters.containsKey(number));
         LongFunction<String> ownerOf = number -> catalog.account(number)
                 .map(UserAssignment::owner)
                 .orElseGet(() -> formerOwners.getOrDefault(number, ""));
