@@ -68,6 +68,8 @@ public final class ClusterSimulation implements AutoCloseable {
     private final SimulatedWorld world;
     private final StoreHistory history;
     private final RowLines lines;
+    private final TrashHistory trash;
+    private final ConfirmedLosses losses;
     private final List<Throwable> faults = new ArrayList<>();
     private final List<String> masters;
     private final SimulatedJobs jobs;
@@ -123,7 +125,12 @@ public final class ClusterSimulation implements AutoCloseable {
             machines.put(name, new SimulatedMachine(world, name, roles));
         }
         this.lines = new RowLines(trace, names);
-        this.history = new StoreHistory(lines);
+        this.trash = new TrashHistory(world);
+        this.losses = new ConfirmedLosses(world, trash);
+        this.history = new StoreHistory(change -> {
+            lines.changed(change);
+            trash.changed(change, losses::left);
+        });
         group.lead(masters.getFirst());
         this.parser = new ScriptCommandParser(new SeededIdGenerator(seed), repository);
         this.recovery = new SimulatedRecovery(world, new SeededIdGenerator(seed));
@@ -258,6 +265,14 @@ public final class ClusterSimulation implements AutoCloseable {
         return world.data();
     }
 
+    /**
+     * Returns the containers that run although they are in the trash. Only for workers that have had time to learn of
+     * it.
+     */
+    public List<String> runningInTrash() {
+        return trash.running(newest());
+    }
+
     /** A draft of plain rows for {@link ResourceSeeder#commit}. */
     public TransactionBuilder draft() {
         return new TransactionBuilder(store().view());
@@ -337,7 +352,7 @@ public final class ClusterSimulation implements AutoCloseable {
 
     /** Asks for something; the words are those of {@link ScriptCommandParser}, and {@code yes} confirms it. */
     public void ask(String id, String via, ScriptLine line, Consumer<SimulatedClient.Result> then) {
-        Command command = ConfirmedLosses.noting(line, parser.of(line), world.data());
+        Command command = losses.noting(line, parser.of(line));
         client.ask(new SimulatedClient.Request(id, via, line.line(), command, line.has("yes")), result -> {
             if (result instanceof SimulatedClient.Result.Made(var commandResult)) {
                 parser.done(line, commandResult);

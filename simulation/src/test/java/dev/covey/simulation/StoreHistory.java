@@ -4,13 +4,13 @@ import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.simulation.store.SimulatedRaftGroup;
-import dev.covey.simulation.trace.RowLines;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Follows every replica of the store: tells of each revision when the first replica has it, and compares it with what
@@ -18,14 +18,14 @@ import java.util.Set;
  */
 final class StoreHistory {
 
-    private final RowLines lines;
+    private final Consumer<RowChange> listener;
     private final Map<Long, List<RowChange>> revisions = new HashMap<>();
     private final Set<String> followed = new HashSet<>();
     private final List<String> breaches = new ArrayList<>();
     private long highest;
 
-    StoreHistory(RowLines lines) {
-        this.lines = lines;
+    StoreHistory(Consumer<RowChange> listener) {
+        this.listener = listener;
     }
 
     /** Begins after what is there. */
@@ -72,7 +72,7 @@ final class StoreHistory {
         }
         if (changes.revision() > highest) {
             highest = changes.revision();
-            rows.forEach(lines::changed);
+            rows.forEach(listener);
         }
     }
 

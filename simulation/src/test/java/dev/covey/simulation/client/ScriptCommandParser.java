@@ -29,6 +29,7 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.master.platform.trash.TrashRequests;
 import dev.covey.master.vpn.inbounds.InboundKind;
 import dev.covey.master.vpn.routes.RouteKind;
 import dev.covey.master.vpn.users.UserKind;
@@ -98,6 +99,12 @@ public final class ScriptCommandParser {
         if (line.verb().equals("project")) {
             return projects.of(line);
         }
+        if (line.verb().equals("instance") || line.verb().equals("volume")) {
+            return ofGuest(line);
+        }
+        if (line.line().startsWith("trash empty")) {
+            return TrashRequests.empty(line.all().stream().skip(2).findFirst());
+        }
         String name = line.at(2);
         return switch (line.at(0) + " " + line.at(1)) {
             case "user create" ->
@@ -121,32 +128,11 @@ public final class ScriptCommandParser {
                 SECRETS.command(
                         line.at(1),
                         WriteRequest.of(name, Json.object().put("name", name).put("value", line.at(3))));
-            case "instance create" -> instance(line);
-            case "instance delete" -> new DeleteInstance(name);
-            case "instance stop", "instance start" ->
-                InstanceKind.declare(SEALS)
-                        .command(
-                                "update",
-                                WriteRequest.of(
-                                        name,
-                                        Json.object().put("running", line.at(1).equals("start"))));
-            case "instance failover" -> new AcceptFailover(name);
-            case "instance recover" ->
-                new RecoverInstance(
-                        name,
-                        new RecoverInstance.RecoverInstanceRequest(
-                                line.after("from").orElseThrow()));
-            case "volume delete" -> new DeleteVolume(name);
-            case "volume snapshot" -> VolumeActionRequests.start(ids.id(), VolumeAction.SNAPSHOT, name, line.at(3));
-            case "volume rollback" -> VolumeActionRequests.start(ids.id(), VolumeAction.ROLL_BACK, name, line.at(3));
+            case "trash restore" -> TrashRequests.restore(name, line.after("as"));
+
             case "network create" ->
                 NetworkKind.declare()
                         .command("create", WriteRequest.of("", Json.object().put("name", name)));
-            case "volume recover" ->
-                new RecoverVolume(
-                        name,
-                        new RecoverVolume.RecoverVolumeRequest(
-                                line.after("from").orElseThrow()));
             case "cluster set" -> change(name, Optional.empty(), old -> failover(old, line));
             case "cluster create" -> elastic(line);
             case "cluster rollout" -> rollout(line);
@@ -162,6 +148,47 @@ public final class ScriptCommandParser {
                 new StartOperation(name, line.after("type").orElse("chore"), line.line(), Map.of());
             case "operation retry" -> new RetryOperation(name);
             case "operation cancel" -> new CancelOperation(name);
+            default -> throw new IllegalArgumentException("no such order: " + line.line());
+        };
+    }
+
+    /** Returns the command for a line about an instance or a volume. */
+    private Command ofGuest(ScriptLine line) {
+        String name = line.at(2);
+        return switch (line.at(0) + " " + line.at(1)) {
+            case "instance create" -> instance(line);
+            case "instance delete" -> new DeleteInstance(name);
+            case "instance stop", "instance start" ->
+                InstanceKind.declare(SEALS)
+                        .command(
+                                "update",
+                                WriteRequest.of(
+                                        name,
+                                        Json.object().put("running", line.at(1).equals("start"))));
+            case "instance update" ->
+                InstanceKind.declare(SEALS)
+                        .command(
+                                "update",
+                                WriteRequest.of(
+                                        name,
+                                        Json.object()
+                                                .put(
+                                                        "image",
+                                                        line.after("image").orElseThrow())));
+            case "instance failover" -> new AcceptFailover(name);
+            case "instance recover" ->
+                new RecoverInstance(
+                        name,
+                        new RecoverInstance.RecoverInstanceRequest(
+                                line.after("from").orElseThrow()));
+            case "volume delete" -> new DeleteVolume(name);
+            case "volume snapshot" -> VolumeActionRequests.start(ids.id(), VolumeAction.SNAPSHOT, name, line.at(3));
+            case "volume rollback" -> VolumeActionRequests.start(ids.id(), VolumeAction.ROLL_BACK, name, line.at(3));
+            case "volume recover" ->
+                new RecoverVolume(
+                        name,
+                        new RecoverVolume.RecoverVolumeRequest(
+                                line.after("from").orElseThrow()));
             default -> throw new IllegalArgumentException("no such order: " + line.line());
         };
     }

@@ -48,6 +48,7 @@ final class ConvergenceChecks {
         // A deploy may still be under way, and may be one that crashes.
         checks.instances(instance -> instance.spec().owner().isEmpty());
         checks.counters();
+        checks.breaches.addAll(simulation.runningInTrash());
         return checks.breaches;
     }
 

@@ -4,6 +4,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.client.ScriptLine;
@@ -18,15 +19,10 @@ import java.util.stream.Stream;
 
 /**
  * What a developer does to a project at random: deploys that change, rename or break a service or that add a volume or
- * protection, rollbacks, and deletions. Like a pipeline, it confirms everything. For one thread.
+ * protection, rollbacks, deletions, and restoring or emptying the trash. Like a pipeline, it confirms everything. For
+ * one thread.
  */
 final class RandomProjects {
-    /**
-     * Whether the database's image declares a VOLUME. It is off, because a rename and an automatic rollback lose the
-     * data that such an image writes outside a volume.
-     */
-    private static final boolean IMAGE_DECLARES_VOLUME = false;
-
     private static final String NAME = "shop";
     private static final Duration STEP = Duration.ofSeconds(5);
 
@@ -46,9 +42,7 @@ final class RandomProjects {
     RandomProjects(ClusterSimulation simulation, SeededRandom random) {
         this.simulation = simulation;
         this.random = random;
-        simulation.image(
-                "postgres:17",
-                new SimulatedImages.Behavior(false, IMAGE_DECLARES_VOLUME ? List.of("/data") : List.of()));
+        simulation.image("postgres:17", new SimulatedImages.Behavior(false, List.of("/data")));
         simulation.image("app:1", SimulatedImages.Behavior.PLAIN);
         simulation.image("app:broken", new SimulatedImages.Behavior(true, List.of()));
         volume = random.percent(50);
@@ -64,9 +58,14 @@ final class RandomProjects {
         if (!random.percent(12) || isBusy()) {
             return;
         }
-        switch (random.below(8)) {
-            case 0 -> ask("rollback " + NAME);
-            case 1 -> ask("delete " + NAME + (random.percent(50) ? " volumes" : ""));
+        if (simulation.newest().named(ElasticKinds.PROJECT, NAME).isEmpty() && random.percent(50)) {
+            ask("trash restore project/" + NAME);
+            return;
+        }
+        switch (random.below(10)) {
+            case 0 -> ask("project rollback " + NAME + " yes");
+            case 1, 2 -> ask("project delete " + NAME + (random.percent(50) ? " volumes" : "") + " yes");
+            case 3 -> ask("trash empty");
             default -> {
                 change();
                 deploy(random.percent(25) ? "app:broken" : "app:1");
@@ -78,7 +77,7 @@ final class RandomProjects {
         switch (random.below(4)) {
             case 0 -> database = database.equals("db") ? "store" : "db";
             case 1 -> volume = true;
-            case 2 -> protect = volume || IMAGE_DECLARES_VOLUME;
+            case 2 -> protect = true;
             default -> revision++;
         }
     }
@@ -125,7 +124,7 @@ final class RandomProjects {
     }
 
     private void deploy(String web) {
-        ask("deploy %s %s=postgres:17,env=REVISION=%d%s%s web=%s,needs=%s"
+        ask("project deploy %s %s=postgres:17,env=REVISION=%d%s%s web=%s,needs=%s yes"
                 .formatted(
                         NAME,
                         database,
@@ -139,10 +138,6 @@ final class RandomProjects {
     private void ask(String words) {
         answer = Optional.empty();
         String via = simulation.group().leader().orElse("n1");
-        simulation.ask(
-                "project-" + ++requests,
-                via,
-                ScriptLine.of("project " + words + " yes"),
-                result -> answer = Optional.of(result));
+        simulation.ask("project-" + ++requests, via, ScriptLine.of(words), result -> answer = Optional.of(result));
     }
 }

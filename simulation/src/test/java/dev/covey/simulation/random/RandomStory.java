@@ -35,6 +35,9 @@ final class RandomStory {
     /** A project doubles the processor time of a story, so only the seeds 1, 6, 11 and so on have one. */
     private static final int SEEDS_PER_PROJECT = 5;
 
+    /** The seeds 2, 6, 10 and so on use the trash for a user and a container. */
+    private static final int SEEDS_PER_TRASH = 4;
+
     private final ClusterSimulation simulation;
     private final SeededRandom random;
     private final RandomFaults faults;
@@ -42,6 +45,7 @@ final class RandomStory {
     private final ConcurrentWriters writers;
     private final SafetyInvariants invariants;
     private final Optional<RandomProjects> projects;
+    private final Optional<RandomTrash> trash;
     private Duration now = Duration.ZERO;
 
     /**
@@ -83,6 +87,9 @@ final class RandomStory {
         projects = seed % SEEDS_PER_PROJECT == 1
                 ? Optional.of(new RandomProjects(simulation, new SeededRandom(~seed)))
                 : Optional.empty();
+        trash = seed % SEEDS_PER_TRASH == 2
+                ? Optional.of(new RandomTrash(simulation, new SeededRandom(-seed)))
+                : Optional.empty();
         faults = new RandomFaults(simulation, random);
         workload = new RandomWorkload(simulation, random);
         writers = new ConcurrentWriters(workload, random);
@@ -110,6 +117,7 @@ final class RandomStory {
         simulation.start();
         passOnly(BEGIN.dividedBy(2));
         projects.ifPresent(RandomProjects::begin);
+        trash.ifPresent(RandomTrash::begin);
         List<String> broken = pass(BEGIN.dividedBy(2));
         for (int storm = 0; storm < STORMS && broken.isEmpty(); storm++) {
             broken = storm();
@@ -170,6 +178,7 @@ final class RandomStory {
                 traffic();
             }
             projects.ifPresent(RandomProjects::step);
+            trash.ifPresent(RandomTrash::step);
             List<String> broken = pass(random.millis(1, 800));
             if (!broken.isEmpty()) {
                 return broken;

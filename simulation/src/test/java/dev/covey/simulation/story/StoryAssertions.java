@@ -29,9 +29,10 @@ import java.util.stream.Stream;
  *
  * <p>{@code expect QUESTION is ANSWER}; the questions are {@code KIND NAME FIELD}, {@code nodes}, {@code users},
  * {@code voters}, {@code served at MACHINE}, {@code watched}, {@code certificate MACHINE}, {@code answer ID},
- * {@code lost}, {@code lost-writes VOLUME}, {@code writes VOLUME}, {@code services}, {@code volumes}, {@code versions
- * PROJECT}, {@code last-operation}, {@code alarms}, {@code starts INSTANCE}, {@code led PORT}, which is how many
- * instances its clients find, and {@code fewest PORT}, the fewest since the same was asked before.
+ * {@code lost}, {@code lost-writes VOLUME}, {@code writes VOLUME}, {@code root-writes INSTANCE}, {@code stored-writes
+ * MACHINE}, {@code trash}, {@code running at MACHINE}, {@code services}, {@code volumes}, {@code versions PROJECT},
+ * {@code last-operation}, {@code alarms}, {@code starts INSTANCE}, {@code led PORT}, which is how many instances its
+ * clients find, and {@code fewest PORT}, the fewest since the same was asked before.
  */
 final class StoryAssertions {
 
@@ -103,7 +104,22 @@ final class StoryAssertions {
                                 .toSeconds() + "s";
             case "services" ->
                 all(resources().list(ElasticKinds.ELASTIC_CLUSTER).stream().map(Resource::name));
-            case "volumes" -> all(resources().list(GuestKinds.VOLUME).stream().map(Resource::name));
+            case "root-writes" ->
+                simulation
+                                .data()
+                                .written(resources().find(GuestKinds.WORKER_INSTANCE, question.at(1)))
+                                .toSeconds() + "s";
+            case "stored-writes" -> simulation.data().stored(question.at(1)).toSeconds() + "s";
+            case "volumes" ->
+                all(resources().list(GuestKinds.VOLUME).stream()
+                        .filter(volume -> !volume.spec().inTrash())
+                        .map(Resource::name));
+            case "trash" ->
+                all(resources().stream(CoreKinds.TRASH)
+                        .map(entry -> entry.spec().sort() + "/" + entry.name()));
+            case "running" ->
+                all(simulation.machine(question.at(2)).dock().running().stream()
+                        .map(id -> simulation.names().of(GuestKinds.INSTANCE, id)));
             case "versions" -> versions(question.at(1));
             case "last-operation" -> lastOperation();
             case "alarms" -> count(" event: alarm ");

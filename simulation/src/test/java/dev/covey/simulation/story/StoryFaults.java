@@ -47,6 +47,8 @@ public final class StoryFaults {
             case "stop-agent" -> machine(line).stopAgent(() -> {});
             case "shut-down" -> machine(line).shutDown(() -> {});
             case "accept-loss" -> simulation.data().accept(line.at(1));
+            case "fill-disk" -> machine(line).dock().volumes().fill();
+            case "mkfs" -> machine(line).dock().setMovesData(!line.has("missing"));
             case "start" -> machine(line).start();
             case "off" -> machine(line).powerOff();
             case "on" -> machine(line).powerOn();

@@ -65,6 +65,7 @@ public final class StoryRunner {
         simulation().errors().forEach(error -> lines.add("logged as an error: " + error));
         simulation().breaches().forEach(breach -> lines.add("BROKEN: " + breach));
         simulation().data().missingWrites().forEach(breach -> lines.add("BROKEN: " + breach));
+        simulation().runningInTrash().forEach(breach -> lines.add("BROKEN: " + breach));
         expecting().breaches().forEach(breach -> lines.add("BROKEN: " + breach));
         return lines;
     }

@@ -2,8 +2,12 @@ package dev.covey.simulation.worker;
 
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.simulation.trace.TraceNames;
 import java.time.Duration;
@@ -23,11 +27,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Knows the true {@link Writes} in all data on workers, and notices when acknowledged ones are lost: when an instance
- * starts on older data than it had, when a worker erases the last copy that the cluster can use, and when at the end of
- * a story they are neither in use nor in the trash. For one thread.
+ * Knows the true {@link WriteCounts} in all data on workers, and notices when acknowledged ones are lost: when an
+ * instance starts on older data than it had, when a worker erases the last copy that the cluster can use, and when at
+ * the end of a story they are neither in use nor in the trash. For one thread.
  */
 public final class DataLossDetector {
     /** The default limit for a volume that is replicated every minute, as all simulated ones are. */
@@ -41,17 +46,23 @@ public final class DataLossDetector {
     private final Map<List<String>, DiskCopy> lastAtPath = new HashMap<>();
     private final Map<String, Duration> lost = new HashMap<>();
     private final Set<String> accepted = new HashSet<>();
-    private final Set<String> givenUp = new HashSet<>();
+    private final Set<String> removedWorkers = new HashSet<>();
+    private final Set<Emptied> givenUp = new HashSet<>();
     private final List<String> breaches = new ArrayList<>();
 
     /** The writes whose loss is allowed, or has been reported. */
-    private Writes excused = Writes.NONE;
+    private WriteCounts excused = WriteCounts.NONE;
 
     /** The writes of all data that was erased or overwritten. */
-    private Writes erased = Writes.NONE;
+    private WriteCounts erased = WriteCounts.NONE;
 
     private boolean checksErasures = true;
     private int runs;
+
+    /**
+     * Data that has left the trash for good, as in {@link DiskCopy.Place}. An empty name stands for all of the owner.
+     */
+    private record Emptied(DiskCopy.Use use, String owner, String name) {}
 
     /**
      * Creates a detector.
@@ -95,7 +106,7 @@ public final class DataLossDetector {
         if (copy.place.use() == DiskCopy.Use.VOLUME) {
             continueVolume(copy);
         }
-        copy.open(new Writes.Run(++runs, instance, path));
+        copy.open(new WriteCounts.Run(++runs, instance, path));
     }
 
     /** A failover may lose the writes within its volume's limit. */
@@ -117,10 +128,10 @@ public final class DataLossDetector {
     }
 
     /** Allows the loss of those runs of some data that its successor does not have in full. */
-    private void excuse(Writes data, Writes successor) {
-        Map<Writes.Run, Long> incomplete = new LinkedHashMap<>(data.counts());
+    private void excuse(WriteCounts data, WriteCounts successor) {
+        Map<WriteCounts.Run, Long> incomplete = new LinkedHashMap<>(data.counts());
         incomplete.keySet().retainAll(data.missingFrom(successor).keySet());
-        excused = excused.union(new Writes(incomplete));
+        excused = excused.union(new WriteCounts(incomplete));
     }
 
     /** Notes that a worker deletes a copy. */
@@ -130,16 +141,16 @@ public final class DataLossDetector {
     }
 
     /** Replaces the data of a volume's copy, as the rollback to a snapshot does. */
-    void overwrite(DiskCopy copy, Writes writes) {
-        Writes before = copy.writes();
+    void overwrite(DiskCopy copy, WriteCounts writes) {
+        WriteCounts before = copy.writes();
         copy.overwrite(writes);
-        checkErased(copy, before, accepted.remove(copy.place.owner()));
+        checkErased(copy, before, false);
     }
 
     /** The store may be about to change a location, so a copy on any worker counts. */
-    private void checkErased(DiskCopy copy, Writes writes, boolean confirmed) {
+    private void checkErased(DiskCopy copy, WriteCounts writes, boolean confirmed) {
         erased = erased.union(writes);
-        Writes safe = safeWrites(!confirmed);
+        WriteCounts safe = safeWrites(!confirmed);
         if (!confirmed && checksErasures) {
             describe(writes.missingFrom(safe))
                     .forEach(what -> breaches.add("%s erases %s".formatted(copy.place.machine(), what)));
@@ -147,43 +158,93 @@ public final class DataLossDetector {
         excuse(writes, safe);
     }
 
-    private Writes safeWrites(boolean onAnyWorker) {
+    private WriteCounts safeWrites(boolean onAnyWorker) {
         Resources resources = store.get();
         Map<String, PlacedVolume> volumes = resources.view().ids(GuestKinds.VOLUME).stream()
+                .filter(id -> isKept(id, resources))
                 .flatMap(id -> resources.getIfReadable(GuestKinds.VOLUME, id).stream())
                 .map(volume -> PlacedVolume.of(resources, volume))
                 .collect(Collectors.toMap(volume -> volume.location().copy(), volume -> volume, (one, _) -> one));
-        Predicate<DiskCopy.Place> inUse = place -> switch (place.use()) {
+        Predicate<DiskCopy.Place> usable = place -> switch (place.use()) {
             case VOLUME ->
-                (onAnyWorker && resources.exists(GuestKinds.VOLUME, place.owner()))
+                (onAnyWorker && isKept(place.owner(), resources))
                         || Optional.ofNullable(volumes.get(place.name()))
                                 .filter(volume -> volume.location().node().equals(place.machine()))
                                 .isPresent();
-            case OWN_DISK ->
-                resources
-                        .getIfReadable(GuestKinds.INSTANCE, place.owner())
-                        .flatMap(Resource::status)
-                        .filter(status -> onAnyWorker || status.node().equals(place.machine()))
-                        .isPresent();
-            case SNAPSHOT -> false;
+            case SNAPSHOT -> isSnapshotInTrash(place, resources);
+            case ROOT ->
+                isRootInTrash(place, resources)
+                        || user(place, resources, onAnyWorker)
+                                .filter(spec ->
+                                        spec.options().rootOf(place.owner()).equals(place.name()))
+                                .isPresent();
+            case ENGINE_VOLUME ->
+                isContainerInTrash(place, resources)
+                        || user(place, resources, onAnyWorker).isPresent();
         };
         return existing.stream()
-                .filter(copy -> inUse.test(copy.place) || isInTrash(copy.place, resources) || isGivenUp(copy))
+                .filter(copy -> usable.test(copy.place) || isGivenUp(copy))
                 .map(DiskCopy::writes)
-                .reduce(excused, Writes::union);
+                .reduce(excused, WriteCounts::union);
     }
 
-    /** Returns whether a user can restore an own disk or a snapshot from the trash. Covey has no trash yet. */
-    @SuppressWarnings("UnusedVariable")
-    private static boolean isInTrash(DiskCopy.Place place, Resources resources) {
-        return false;
+    /** Returns whether a volume is in use, or is in the trash and has an entry there. */
+    private static boolean isKept(String volume, Resources resources) {
+        return resources
+                .getIfReadable(GuestKinds.VOLUME, volume)
+                .filter(found -> found.spec()
+                        .trashed()
+                        .map(mark -> resources.exists(CoreKinds.TRASH, mark.entry()))
+                        .orElse(true))
+                .isPresent();
+    }
+
+    /** Returns the instance that an own disk belongs to. */
+    private static Optional<WorkerInstanceSpec> user(DiskCopy.Place place, Resources resources, boolean onAnyWorker) {
+        return resources
+                .getIfReadable(GuestKinds.WORKER_INSTANCE, place.owner())
+                .filter(instance -> instance.status()
+                        .filter(status -> onAnyWorker || status.node().equals(place.machine()))
+                        .isPresent())
+                .map(Resource::spec);
+    }
+
+    private static boolean isSnapshotInTrash(DiskCopy.Place place, Resources resources) {
+        return resources
+                .getIfReadable(GuestKinds.VOLUME, place.owner())
+                .filter(volume -> isKept(volume.id(), resources))
+                .map(volume -> PlacedVolume.of(resources, volume))
+                .filter(volume -> volume.location().node().equals(place.machine()))
+                .stream()
+                .flatMap(volume -> volume.snapshots().stream())
+                .filter(snapshot -> snapshot.id().equals(place.name()))
+                .flatMap(snapshot -> snapshot.trash().stream())
+                .anyMatch(entry -> resources.exists(CoreKinds.TRASH, entry));
+    }
+
+    private static boolean isRootInTrash(DiskCopy.Place place, Resources resources) {
+        var root = new TrashSpec.TrashedData(TrashSpec.DataForm.ROOT, place.name(), place.machine());
+        return resources.stream(CoreKinds.TRASH)
+                .anyMatch(entry -> entry.spec().data().contains(root));
+    }
+
+    private static boolean isContainerInTrash(DiskCopy.Place place, Resources resources) {
+        return resources.stream(CoreKinds.TRASH)
+                .map(Resource::spec)
+                .filter(entry -> entry.cause() == TrashSpec.TrashCause.DELETED
+                        && entry.subjectId().equals(place.owner()))
+                .flatMap(entry -> entry.dataIn(TrashSpec.DataForm.ROOT))
+                .anyMatch(root -> root.node().equals(place.machine()));
     }
 
     private boolean isGivenUp(DiskCopy copy) {
-        return givenUp.contains(copy.place.owner()) || givenUp.contains(copy.place.machine());
+        DiskCopy.Place place = copy.place;
+        return removedWorkers.contains(place.machine())
+                || givenUp.contains(new Emptied(place.use(), place.owner(), ""))
+                || givenUp.contains(new Emptied(place.use(), place.owner(), place.name()));
     }
 
-    private List<String> describe(Map<Writes.Run, Long> missing) {
+    private List<String> describe(Map<WriteCounts.Run, Long> missing) {
         Map<String, Long> byPath = new TreeMap<>();
         missing.forEach((run, count) -> byPath.merge(
                 "%s to %s".formatted(names.of(GuestKinds.INSTANCE, run.instance()), run.path()), count, Long::sum));
@@ -192,14 +253,35 @@ public final class DataLossDetector {
                 .toList();
     }
 
-    /** Notes that a user accepts any loss at the volume's next change of copies or rollback. */
+    /** Notes that a user accepts any loss at the volume's next change of copies. */
     public void accept(String volume) {
         accepted.add(volume);
     }
 
-    /** Notes that a user gives up all data of the volume, the instance or the worker with this id. */
-    public void giveUp(String id) {
-        givenUp.add(id);
+    /** Notes that a user gives up all data on a worker. */
+    public void giveUp(String worker) {
+        removedWorkers.add(worker);
+    }
+
+    /** Notes that the data of the trash's entry with this id may be erased. */
+    public void giveUp(String id, TrashSpec entry) {
+        entry.data().stream()
+                .flatMap(data -> switch (data.form()) {
+                    case VOLUME ->
+                        Stream.of(
+                                new Emptied(DiskCopy.Use.VOLUME, data.id(), ""),
+                                new Emptied(DiskCopy.Use.SNAPSHOT, data.id(), ""));
+                    case SNAPSHOT ->
+                        store.get().get(GuestKinds.VOLUME, data.id()).stream()
+                                .flatMap(volume -> volume.spec().snapshots().stream())
+                                .filter(snapshot -> snapshot.trash().equals(Optional.of(id)))
+                                .map(snapshot -> new Emptied(DiskCopy.Use.SNAPSHOT, data.id(), snapshot.id()));
+                    case ROOT -> Stream.of(new Emptied(DiskCopy.Use.ROOT, entry.subjectId(), data.id()));
+                })
+                .forEach(givenUp::add);
+        if (entry.isOf(GuestKinds.INSTANCE) && entry.cause() == TrashSpec.TrashCause.DELETED) {
+            givenUp.add(new Emptied(DiskCopy.Use.ENGINE_VOLUME, entry.subjectId(), ""));
+        }
     }
 
     /** Lets workers erase anything. For a cluster whose users confirm deletions where the simulation cannot see it. */
@@ -214,12 +296,32 @@ public final class DataLossDetector {
 
     /** Returns the span of the writes that a volume has at its location. */
     public Duration written(PlacedVolume volume) {
+        return written(volume.location().copy(), volume.location().node());
+    }
+
+    /** Returns the span of the writes in the root that an instance is to have, on its worker. */
+    public Duration written(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        return written(
+                instance.spec().options().rootOf(instance.id()),
+                instance.status().orElseThrow().node());
+    }
+
+    private Duration written(String name, String machine) {
         return existing.stream()
-                .filter(copy -> copy.place.name().equals(volume.location().copy())
-                        && copy.place.machine().equals(volume.location().node()))
+                .filter(copy ->
+                        copy.place.name().equals(name) && copy.place.machine().equals(machine))
                 .map(copy -> copy.writes().span())
                 .findFirst()
                 .orElse(Duration.ZERO);
+    }
+
+    /** Returns the span of the writes that any copy on a worker has, in use or not. */
+    public Duration stored(String machine) {
+        return existing.stream()
+                .filter(copy -> copy.place.machine().equals(machine))
+                .map(DiskCopy::writes)
+                .reduce(WriteCounts.NONE, WriteCounts::union)
+                .span();
     }
 
     /** Returns the starts on older data and the erasures of needed data so far. */
@@ -229,7 +331,7 @@ public final class DataLossDetector {
 
     /** Returns the acknowledged writes that the cluster does not have. Only for a cluster that moves no data now. */
     public List<String> missingWrites() {
-        Writes acknowledged = existing.stream().map(DiskCopy::writes).reduce(erased, Writes::union);
+        WriteCounts acknowledged = existing.stream().map(DiskCopy::writes).reduce(erased, WriteCounts::union);
         return describe(acknowledged.missingFrom(safeWrites(false))).stream()
                 .map(what -> what + " are neither in use nor in the trash")
                 .toList();

@@ -12,14 +12,17 @@ final class DiskCopy {
     enum Use {
         VOLUME,
         SNAPSHOT,
-        OWN_DISK
+        /** A container's files outside all volumes. */
+        ROOT,
+        /** The directory that the engine gives a VOLUME at which nothing is mounted. */
+        ENGINE_VOLUME
     }
 
     /**
      * Where the data is.
      *
      * @param owner the id of the volume, or of the instance whose own disk it is
-     * @param name the name of the volume's copy, the id of the snapshot, or the path in the container
+     * @param name the name of the volume's copy, the id of the snapshot or of the root, or the path in the container
      */
     record Place(Use use, String machine, String owner, String name) {}
 
@@ -38,21 +41,21 @@ final class DiskCopy {
     boolean superseded;
 
     private final LongSupplier millis;
-    private final Map<Writes.Run, Long> openSince = new LinkedHashMap<>();
-    private Writes closed = Writes.NONE;
+    private final Map<WriteCounts.Run, Long> openSince = new LinkedHashMap<>();
+    private WriteCounts closed = WriteCounts.NONE;
 
     DiskCopy(Place place, LongSupplier millis) {
         this.place = place;
         this.millis = millis;
     }
 
-    Writes writes() {
-        Map<Writes.Run, Long> running = new LinkedHashMap<>(openSince);
+    WriteCounts writes() {
+        Map<WriteCounts.Run, Long> running = new LinkedHashMap<>(openSince);
         running.replaceAll((_, since) -> millis.getAsLong() - since);
-        return running.isEmpty() ? closed : closed.union(new Writes(running));
+        return running.isEmpty() ? closed : closed.union(new WriteCounts(running));
     }
 
-    void overwrite(Writes writes) {
+    void overwrite(WriteCounts writes) {
         closed = writes;
     }
 
@@ -62,7 +65,7 @@ final class DiskCopy {
         fromReplication = replication;
     }
 
-    void open(Writes.Run run) {
+    void open(WriteCounts.Run run) {
         openSince.put(run, millis.getAsLong());
     }
 

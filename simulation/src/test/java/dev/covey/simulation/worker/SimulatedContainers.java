@@ -2,6 +2,7 @@ package dev.covey.simulation.worker;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceEngine;
+import dev.covey.agent.guests.instances.RootTrash;
 import dev.covey.agent.guests.watchdog.SingletonWatchdog;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.pki.Sha256Digests;
@@ -21,6 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -63,6 +65,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     private final Map<String, InstanceItem> startedWith = new HashMap<>();
     private final Map<String, InstanceItem> createdWith = new HashMap<>();
     private final Set<String> crashed = new HashSet<>();
+
+    /** The containers that have not run since they were created. */
+    private final Set<String> unused = new HashSet<>();
+
+    private boolean movesData = true;
     private Capacity capacity = CAPACITY;
     private Duration delay = Duration.ZERO;
     private int boots;
@@ -123,6 +130,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     /** Has the watchdog be late by so much, which it must never be. */
     public void delay(Duration late) {
         delay = late;
+    }
+
+    /** Sets whether it has the programs with which it moves the data of a VOLUME into a volume. */
+    public void setMovesData(boolean able) {
+        movesData = able;
     }
 
     /** Everything stops; the disks stay. */
@@ -215,11 +227,29 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     @Override
     public Map<String, Container> containers() {
         Map<String, Container> all = new HashMap<>();
-        containers.forEach((id, runs) -> all.put(
-                id,
-                new Container("of-" + id, runs, crashed.contains(id) ? 1 : 0)
-                        .declaring(new ImageVolumes(List.of(), volumes.declaredPaths(created(id)), false))));
+        containers.forEach((id, runs) ->
+                all.put(id, new Container("of-" + id, runs, crashed.contains(id) ? 1 : 0).declaring(imageVolumes(id))));
         return all;
+    }
+
+    private ImageVolumes imageVolumes(String instance) {
+        InstanceItem container = created(instance);
+        List<String> unmoved = volumes.unmovedPaths(container);
+        return new ImageVolumes(volumes.imagePaths(container), unmoved, !unmoved.isEmpty() && isFresh(instance));
+    }
+
+    private boolean isFresh(String instance) {
+        return unused.contains(instance) && !volumes.hasOwnData(created(instance));
+    }
+
+    @Override
+    public OptionalLong movableBytes(String instance) {
+        return movesData ? OptionalLong.of(isFresh(instance) ? 0 : 1) : OptionalLong.empty();
+    }
+
+    @Override
+    public Optional<RootTrash> trash() {
+        return Optional.of(volumes.roots());
     }
 
     private InstanceItem created(String instance) {
@@ -252,9 +282,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         return needsNewRoot(instance) || !mounts(old).equals(mounts(instance));
     }
 
-    private boolean needsNewRoot(InstanceItem instance) {
+    boolean needsNewRoot(InstanceItem instance) {
         InstanceItem old = created(instance.getId());
-        return !old.getImage().equals(instance.getImage()) || old.getUpdatedAtMillis() != instance.getUpdatedAtMillis();
+        return !old.getImage().equals(instance.getImage())
+                || old.getUpdatedAtMillis() != instance.getUpdatedAtMillis()
+                || !SimulatedRoots.idOf(old).equals(SimulatedRoots.idOf(instance));
     }
 
     private static List<String> mounts(InstanceItem instance) {
@@ -272,7 +304,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     @Override
     public void rebuild(InstanceItem instance) {
         if (needsNewRoot(instance)) {
-            volumes.replaceRoot(instance.getId());
+            volumes.replaceRoot(created(instance.getId()), instance);
         }
         create(instance);
     }
@@ -298,12 +330,15 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     public void create(InstanceItem instance) {
         containers.put(instance.getId(), false);
         createdWith.put(instance.getId(), instance);
+        unused.add(instance.getId());
+        volumes.roots().load(instance);
     }
 
     @Override
     public void start(InstanceItem instance) {
         startedWith.put(instance.getId(), instance);
         put(instance.getId(), true, "starts");
+        unused.remove(instance.getId());
         volumes.open(instance);
         crashed.remove(instance.getId());
         if (volumes.crashes(instance)) {
@@ -328,9 +363,9 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     public void remove(String instance) {
         put(instance, false, "stops");
         containers.remove(instance);
-        createdWith.remove(instance);
+        Optional.ofNullable(createdWith.remove(instance)).ifPresent(volumes::deleteOwnDisk);
         crashed.remove(instance);
-        volumes.deleteOwnDisk(instance);
+        unused.remove(instance);
         trace.say("machine " + machine, "deletes " + names.of(GuestKinds.INSTANCE, instance));
     }
 

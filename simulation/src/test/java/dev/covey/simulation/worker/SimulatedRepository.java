@@ -18,7 +18,7 @@ public final class SimulatedRepository {
     private record Saved(StoredBackup backup, ByteString archive) {}
 
     private final Map<String, Saved> saved = new LinkedHashMap<>();
-    private final List<List<Writes>> archives = new ArrayList<>();
+    private final List<List<WriteCounts>> archives = new ArrayList<>();
 
     /** Returns the backups, newest first. */
     public List<StoredBackup> list() {
@@ -51,7 +51,7 @@ public final class SimulatedRepository {
             saved.put(backup.getId(), new Saved(backup, archive));
             return List.of(ArchiveReply.getDefaultInstance());
         }
-        List<Writes> disks = archives.get(Integer.parseInt(archive.toStringUtf8()));
+        List<WriteCounts> disks = archives.get(Integer.parseInt(archive.toStringUtf8()));
         for (int i = 0; i < disks.size(); i++) {
             worker.primary(request.getFill().getVolumes(i)).orElseThrow().overwrite(disks.get(i));
         }

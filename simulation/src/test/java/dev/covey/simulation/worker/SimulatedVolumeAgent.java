@@ -12,6 +12,7 @@ import dev.covey.agent.guests.volumes.VolumeReconciler;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
@@ -133,8 +134,14 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
     private ItemStatus status(Item item, long now) {
         VolumeItem volume = item.getVolume();
         Optional<DiskCopy> copy = disk.get(volume.getCopy());
-        return ItemStatus.newBuilder()
-                .setKey(item.getKey())
+        ItemStatus.Builder status = ItemStatus.newBuilder();
+        if (disk.isFull()) {
+            long total = SimulatedContainers.CAPACITY.getDiskBytes();
+            status.setPoolTotalBytes(total)
+                    .setPoolUsedBytes(total - DiskReserve.bytes(total))
+                    .setUsedBytes(SimulatedVolumes.COPY_BYTES);
+        }
+        return status.setKey(item.getKey())
                 .setGeneration(volume.getGeneration())
                 .setCopy(volume.getCopy())
                 .setState(copy.isPresent() ? ItemStatus.State.ACTIVE : ItemStatus.State.FAILED)
@@ -215,7 +222,8 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
     }
 
     /**
-     * Stops an instance and gives the target of its migration all of it. Returns false if either is not ready for that.
+     * Stops an instance and gives the target of its migration all of it. Returns false if either is not ready for that,
+     * or if the instance waits for a restart with a new image.
      */
     public boolean handOver(String instance, long migration) throws InstanceException {
         Optional<InstanceItem> own = copying(InstanceReconciler.PREFIX + instance, migration);
@@ -224,6 +232,7 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
         Optional<InstanceItem> held =
                 target.flatMap(agent -> agent.copying(InstanceReconciler.HELD_PREFIX + instance, migration));
         if (held.isEmpty()
+                || body.containers().needsNewRoot(own.get())
                 || own.get().getVolumesList().stream()
                         .anyMatch(volume -> disk.get(volume.getCopy()).isEmpty())) {
             return false;
@@ -237,7 +246,7 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
                             held.get().getVolumes(i),
                             disk.get(own.get().getVolumes(i).getCopy()).orElseThrow());
         }
-        disk.sendOwnDisk(instance, target.get().disk);
+        disk.sendOwnDisk(own.get(), target.get().disk);
         target.get().body.containers().create(held.get());
         target.get().marks.set(held.get(), running ? InstanceMarks.Mark.RECEIVED : InstanceMarks.Mark.RECEIVED_STOPPED);
         marks.set(own.get(), InstanceMarks.Mark.SENT);

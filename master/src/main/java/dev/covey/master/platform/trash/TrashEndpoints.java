@@ -149,7 +149,7 @@ public final class TrashEndpoints {
         return CommandExecutor.withWriteHeaders(ApiResponse.json(view), call, result);
     }
 
-    private CommandPlan planRestore(CommandContext context, TrashSelector selector, Optional<String> name) {
+    CommandPlan planRestore(CommandContext context, TrashSelector selector, Optional<String> name) {
         var entry = selector.find(context.resources(), context.actor()).getLast();
         TrashRestorer restorer = restorers.stream()
                 .filter(each -> each.handles(entry.spec()))

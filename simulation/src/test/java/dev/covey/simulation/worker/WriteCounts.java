@@ -8,9 +8,9 @@ import java.util.Map;
  * The writes that some data contains. A running container acknowledges one write in each millisecond to each place
  * where it keeps data, so of each run the data has the first so many. Immutable.
  */
-public record Writes(Map<Run, Long> counts) {
+public record WriteCounts(Map<Run, Long> counts) {
     /** The content of a blank disk. */
-    public static final Writes NONE = new Writes(Map.of());
+    public static final WriteCounts NONE = new WriteCounts(Map.of());
 
     /** One run of a container at one path. The number is unique in a simulation. */
     public record Run(int number, String instance, String path) {}
@@ -21,14 +21,14 @@ public record Writes(Map<Run, Long> counts) {
                 counts.values().stream().mapToLong(Long::longValue).sum());
     }
 
-    Writes union(Writes other) {
+    WriteCounts union(WriteCounts other) {
         Map<Run, Long> all = new LinkedHashMap<>(counts);
         other.counts.forEach((run, count) -> all.merge(run, count, Math::max));
-        return new Writes(all);
+        return new WriteCounts(all);
     }
 
     /** Returns how many of these writes other data lacks, for each run of which it lacks any. */
-    Map<Run, Long> missingFrom(Writes other) {
+    Map<Run, Long> missingFrom(WriteCounts other) {
         Map<Run, Long> missing = new LinkedHashMap<>();
         counts.forEach((run, count) -> missing.put(run, count - other.counts.getOrDefault(run, 0L)));
         missing.values().removeIf(count -> count <= 0);
@@ -36,11 +36,11 @@ public record Writes(Map<Run, Long> counts) {
     }
 
     /** Returns the span of the writes that other data lacks. */
-    Duration spanMissingFrom(Writes other) {
-        return new Writes(missingFrom(other)).span();
+    Duration spanMissingFrom(WriteCounts other) {
+        return new WriteCounts(missingFrom(other)).span();
     }
 
-    boolean sharesHistoryWith(Writes other) {
+    boolean sharesHistoryWith(WriteCounts other) {
         return counts.keySet().stream().anyMatch(other.counts::containsKey);
     }
 }
