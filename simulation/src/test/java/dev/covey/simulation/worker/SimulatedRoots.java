@@ -79,7 +79,8 @@ final class SimulatedRoots implements RootTrash {
         }
     }
 
-    void erase(String root) {
+    @Override
+    public void erase(String root) {
         saved.remove(root);
         Optional.ofNullable(roots.remove(root)).ifPresent(eraser);
     }
@@ -95,14 +96,12 @@ final class SimulatedRoots implements RootTrash {
         named.removeIf(root -> !wanted.contains(root) && !saved.contains(root));
     }
 
-    /** Files that were never in the trash stay. A real engine erases them after seven days. */
     @Override
-    public void eraseOthers(Collection<InstanceItem> assigned) {
+    public Set<String> unwanted(Collection<InstanceItem> assigned) {
         Set<String> returning = assigned.stream().map(SimulatedRoots::idOf).collect(Collectors.toSet());
-        saved.stream()
+        return saved.stream()
                 .filter(root -> named.contains(root) && !wanted.contains(root) && !returning.contains(root))
-                .toList()
-                .forEach(this::erase);
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -160,19 +160,21 @@ final class KeptRoots implements RootTrash {
 
     /** A file that this agent has never seen in the trash gets the trash's full time. */
     @Override
-    public void eraseOthers(Collection<InstanceItem> assigned) {
-        Set<Path> returning = assigned.stream().map(this::file).collect(Collectors.toSet());
-        for (File file : Objects.requireNonNullElse(
-                directory.toFile().listFiles((_, name) -> name.endsWith(SUFFIX)), new File[0])) {
-            Path path = file.toPath();
-            boolean over = named.contains(path)
-                    || file.lastModified()
-                            < clock.instant().minus(TrashSpec.KEPT_FOR).toEpochMilli();
-            if (over && !wanted.contains(path) && !returning.contains(path)) {
-                erase(path);
-            }
-        }
+    public Set<String> unwanted(Collection<InstanceItem> assigned) {
         named.removeIf(path -> !wanted.contains(path) && !Files.exists(path));
+        Set<Path> returning = assigned.stream().map(this::file).collect(Collectors.toSet());
+        long expired = clock.instant().minus(TrashSpec.KEPT_FOR).toEpochMilli();
+        return Stream.ofNullable(directory.toFile().listFiles((_, name) -> name.endsWith(SUFFIX)))
+                .flatMap(Stream::of)
+                .filter(file -> named.contains(file.toPath()) || file.lastModified() < expired)
+                .filter(file -> !wanted.contains(file.toPath()) && !returning.contains(file.toPath()))
+                .map(File::getName)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void erase(String name) {
+        erase(directory.resolve(name));
     }
 
     /**

@@ -129,7 +129,8 @@ public final class InstanceReconciler implements StepLoop.Step {
         this.starts = new OverlappingStarts(dependencies.background());
         this.source = PREFIX + engine.workload();
         this.imageVolumes = new ImageVolumeReports(engine);
-        this.trashed = new TrashedContainers(engine, dependencies.background());
+        this.trashed =
+                new TrashedContainers(engine, new UnassignedGrace(dependencies.inTouch()), dependencies.background());
     }
 
     @Override
@@ -344,9 +345,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             if (settled || engine.workload() == InstanceEngine.Workload.CONTAINERS) {
                 pruneImages(assigned, now);
             }
-            if (engine.trash().isPresent() && dependencies.inTouch().getAsBoolean()) {
-                engine.trash().get().eraseOthers(assigned.values());
-            }
+            trashed.eraseUnwanted(assigned.values(), now);
             // Until a master has answered, it is unknown which instances were deleted.
             if (settled && incarnation > 0) {
                 forgetOthers(Stream.concat(assigned.keySet().stream(), deleted.stream())

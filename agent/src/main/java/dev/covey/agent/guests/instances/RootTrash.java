@@ -4,6 +4,7 @@ import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.TrashedRootItem;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 
 /** An engine's side of the trash: it keeps the own files of single containers. Calls block. */
 public interface RootTrash {
@@ -14,8 +15,11 @@ public interface RootTrash {
      */
     void keep(List<TrashedRootItem> roots, long incarnation);
 
-    /** Erases the saved files that have left the trash, unless an instance is to get them back. */
-    void eraseOthers(Collection<InstanceItem> assigned) throws InstanceException;
+    /** Returns the names of the saved files that have left the trash, and that no instance is to get back. */
+    Set<String> unwanted(Collection<InstanceItem> assigned);
+
+    /** Erases saved files by a name from {@link #unwanted}. */
+    void erase(String name) throws InstanceException;
 
     /**
      * Lets a deleted container, which is stopped, give up its network and its secret files. Does nothing the second

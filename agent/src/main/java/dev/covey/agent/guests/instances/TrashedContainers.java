@@ -1,9 +1,11 @@
 package dev.covey.agent.guests.instances;
 
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.TrashedRootItem;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,12 +25,14 @@ final class TrashedContainers {
     private static final Logger LOG = LoggerFactory.getLogger(TrashedContainers.class);
 
     private final InstanceEngine engine;
+    private final UnassignedGrace grace;
     private final Executor background;
     private final Map<String, Long> bytes = new ConcurrentHashMap<>();
     private final Set<String> retiring = ConcurrentHashMap.newKeySet();
     private Map<String, TrashedRootItem> items = Map.of();
 
-    TrashedContainers(InstanceEngine engine, Executor background) {
+    TrashedContainers(InstanceEngine engine, UnassignedGrace grace, Executor background) {
+        this.grace = grace;
         this.engine = engine;
         this.background = background;
     }
@@ -79,6 +83,18 @@ final class TrashedContainers {
                             .build());
         }
         return statuses;
+    }
+
+    /**
+     * Erases the files that have left the trash. In a restore, the end of their entry may arrive before their instance.
+     */
+    void eraseUnwanted(Collection<InstanceItem> assigned, long now) throws InstanceException {
+        if (engine.trash().isPresent()) {
+            RootTrash trash = engine.trash().get();
+            for (String name : grace.expired(trash.unwanted(assigned), now)) {
+                trash.erase(name);
+            }
+        }
     }
 
     /** Returns whether a container is still being stopped. It must not start meanwhile, even if it was restored. */

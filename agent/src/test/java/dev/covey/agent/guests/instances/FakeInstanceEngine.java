@@ -25,6 +25,7 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher, RootTras
     InstanceItem updated = InstanceItem.getDefaultInstance();
     long written;
     final Set<String> retired = new HashSet<>();
+    final Set<String> savedRoots = new HashSet<>();
     ImageVolumes imageVolumes = ImageVolumes.NONE;
     OptionalLong movableBytes = OptionalLong.of(0);
 
@@ -143,7 +144,14 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher, RootTras
     public void keep(List<TrashedRootItem> roots, long incarnation) {}
 
     @Override
-    public void eraseOthers(Collection<InstanceItem> assigned) {}
+    public Set<String> unwanted(Collection<InstanceItem> assigned) {
+        return assigned.stream().anyMatch(one -> one.getRoot().equals("old")) ? Set.of() : Set.copyOf(savedRoots);
+    }
+
+    @Override
+    public void erase(String name) {
+        savedRoots.remove(name);
+    }
 
     @Override
     public void retire(String instance) {

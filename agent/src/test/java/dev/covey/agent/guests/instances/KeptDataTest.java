@@ -55,6 +55,21 @@ final class KeptDataTest extends ReconcilerFixture {
     }
 
     @Test
+    void savedFilesOutlastTheEndOfTheirEntryUntilTheirInstanceAsksForThem() {
+        engine.savedRoots.add("old");
+        want(item(true));
+        step();
+        step();
+        want(keeping(InstanceItem.newBuilder().setRoot("old")));
+        outlastTheGrace();
+        assertThat(engine.savedRoots).containsExactly("old");
+
+        want(item(true));
+        outlastTheGrace();
+        assertThat(engine.savedRoots).isEmpty();
+    }
+
+    @Test
     void aNewContainerWaitsForTheVolumeOfItsImage() {
         engine.imageVolumes = new InstanceEngine.ImageVolumes(List.of("/db"), List.of("/db"), true);
         want(keeping(InstanceItem.newBuilder()));

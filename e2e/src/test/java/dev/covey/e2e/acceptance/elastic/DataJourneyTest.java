@@ -145,7 +145,7 @@ final class DataJourneyTest {
         succeeds("covey trash restore instance/box && covey instance restart box");
         VpnTestCluster.until(
                 "it has its earlier files",
-                BOUND,
+                Duration.ofMinutes(1),
                 () -> shell("covey instance exec box -- cat /note").startsWith("mine"));
 
         // The next network takes the range that the container's has given up.
