@@ -1,8 +1,8 @@
 package dev.covey.simulation;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.LostChange;
 import dev.covey.master.cluster.recovery.NewEpoch;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;

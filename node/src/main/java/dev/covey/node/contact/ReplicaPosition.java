@@ -1,6 +1,6 @@
 package dev.covey.node.contact;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
+import dev.covey.master.platform.version.RecoveryRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

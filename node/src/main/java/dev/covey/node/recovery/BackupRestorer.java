@@ -1,10 +1,10 @@
 package dev.covey.node.recovery;
 
 import dev.covey.master.cluster.backups.BackupArchive;
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.NewEpoch;
 import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;

@@ -1,7 +1,7 @@
 package dev.covey.node.recovery;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.LostChange;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.keyspace.KeyEvent;
 import dev.covey.runtime.keyspace.KeyRange;

@@ -1,7 +1,7 @@
 package dev.covey.node.recovery;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.NewEpoch;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.cluster.backups.BackupArchive;
-import dev.covey.master.cluster.membership.RecoveryRecord;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.Epoch;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;

@@ -2,7 +2,7 @@ package dev.covey.node.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.Epoch;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;

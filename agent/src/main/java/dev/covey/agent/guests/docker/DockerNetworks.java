@@ -197,7 +197,6 @@ final class DockerNetworks {
         }
     }
 
-    /** Docker 28 has version 1.48 of the API. Docker 27 refuses the option that it needs. */
     /** Takes a stopped container out of its networks, and deletes those that are unused then. */
     void detach(DockerConnection docker, String instance) throws IOException {
         for (String name :
@@ -213,6 +212,7 @@ final class DockerNetworks {
         prune(docker);
     }
 
+    /** Docker 28 has version 1.48 of the API. Docker 27 refuses the option that it needs. */
     private static boolean isDocker28(DockerConnection docker) throws IOException {
         String version = docker.request("GET", "/_ping").responseHeader("Api-Version");
         return version.matches("1\\.(4[89]|[5-9][0-9])");

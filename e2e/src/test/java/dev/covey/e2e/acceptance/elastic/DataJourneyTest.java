@@ -150,7 +150,9 @@ final class DataJourneyTest {
 
         // The next network takes the range that the container's has given up.
         succeeds(
-                "covey instance delete box && covey network delete own --yes && covey network create other && covey instance create next --image next --network other --shutdown-timeout 1s -- sleep 1000");
+                "covey instance delete box && covey network delete own --yes && covey network create other && covey instance create next --image next --network other --shutdown-timeout 1s --no-wait -- sleep 1000");
+        VpnTestCluster.until(
+                "it runs", () -> shell("covey instance exec next -- sh -c :").endsWith("exit 0\n"));
         succeeds("covey trash restore instance/box");
 
         assertThat(succeeds("covey instance exec box -- cat /note")).startsWith("mine");

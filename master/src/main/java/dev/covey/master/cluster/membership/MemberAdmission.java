@@ -4,6 +4,7 @@ import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.NodeAdmission;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;

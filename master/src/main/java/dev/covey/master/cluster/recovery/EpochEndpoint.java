@@ -1,6 +1,5 @@
 package dev.covey.master.cluster.recovery;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -9,6 +8,7 @@ import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.store.StoreView;

@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.recovery;
 
 import dev.covey.master.cluster.membership.DeleteNode;
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.membership.masters.AddMaster;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.Epoch;
 import dev.covey.model.PluralForms;
 import dev.covey.model.cluster.AuditSpec;

@@ -1,6 +1,5 @@
 package dev.covey.master.elastic.control;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.elastic.autoscaler.Autoscaler;
 import dev.covey.master.elastic.autoscaler.LoadSample;
 import dev.covey.master.elastic.balancers.BalancerDrainer;
@@ -17,6 +16,7 @@ import dev.covey.master.guests.groups.SpreadState;
 import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.master.guests.networks.IpAddressAllocator;
 import dev.covey.master.platform.claims.ClaimRegistry;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Key;
 import dev.covey.model.PluralForms;

@@ -1,6 +1,5 @@
 package dev.covey.master.elastic.projects;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.control.ClusterVersion;
 import dev.covey.master.elastic.control.ProjectVersion;
@@ -11,6 +10,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.Key;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;

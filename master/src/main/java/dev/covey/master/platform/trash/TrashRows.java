@@ -1,5 +1,6 @@
 package dev.covey.master.platform.trash;
 
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -71,12 +72,19 @@ public final class TrashRows {
                 .toList();
     }
 
-    /** Returns when Covey empties an entry; empty if it waits for a user. */
+    /**
+     * Returns when Covey empties an entry; empty if it waits for a user. A restore of the cluster starts the time
+     * again, because the entry's data may have been taken out and used after the backup.
+     */
     public static Optional<Instant> expiry(Resources resources, Resource<TrashSpec, NoStatus> entry) {
         boolean awaits = entry.spec().awaits().stream()
                 .flatMap(key -> KindCatalog.parseKey(key).stream())
                 .anyMatch(key -> resources.exists(key.kind(), key.id()));
-        return Optional.of(entry.meta().createdAt().plus(TrashSpec.KEPT_FOR))
+        return Stream.concat(
+                        Stream.of(entry.meta().createdAt()),
+                        RecoveryRecord.all(resources.view()).stream().map(RecoveryRecord::at))
+                .max(Instant::compareTo)
+                .map(since -> since.plus(TrashSpec.KEPT_FOR))
                 .filter(_ -> entry.spec().cause().isRequested() && !awaits);
     }
 

@@ -1,4 +1,4 @@
-/** Versions of Covey, and the feature level that holds new features back during an upgrade. */
+/** Versions of Covey, the feature level that holds new features back in an upgrade, and the epochs of the data. */
 @NullMarked
 package dev.covey.master.platform.version;
 

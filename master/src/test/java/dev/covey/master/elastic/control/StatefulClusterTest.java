@@ -3,12 +3,12 @@ package dev.covey.master.elastic.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.elastic.clusters.DeleteElasticCluster;
 import dev.covey.master.elastic.clusters.StartRun;
 import dev.covey.master.guests.instances.DeleteInstance;
 import dev.covey.master.guests.volumes.DeleteVolume;
 import dev.covey.master.guests.volumes.DetachVolume;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;

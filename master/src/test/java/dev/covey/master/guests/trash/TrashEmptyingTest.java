@@ -7,6 +7,7 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.TrashedVolumes;
 import dev.covey.master.platform.trash.TrashBin;
 import dev.covey.master.platform.trash.TrashExpiryController;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.ReportedState;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.CoreKinds;
@@ -89,6 +90,26 @@ final class TrashEmptyingTest {
         assertThat(entries()).containsExactly("a-failover", "d-newest");
 
         engine.pass(Duration.ofDays(2));
+        assertThat(entries()).containsExactly("a-failover");
+    }
+
+    @Test
+    void aRestoreOfTheClusterGivesEachEntrySevenDaysAgain() {
+        engine.pass(Duration.ofDays(5));
+        var builder = new TransactionBuilder(engine.store.view());
+        builder.put(new RecoveryRecord(
+                        2,
+                        engine.clock.instant(),
+                        "root@one",
+                        "one",
+                        "one",
+                        List.of(),
+                        new RecoveryRecord.LogPosition(1, 1))
+                .put());
+        engine.seed.commit(builder);
+        engine.pass(Duration.ofDays(7).minusMinutes(2));
+        assertThat(entries()).hasSize(4);
+        engine.pass(Duration.ofMinutes(4));
         assertThat(entries()).containsExactly("a-failover");
     }
 

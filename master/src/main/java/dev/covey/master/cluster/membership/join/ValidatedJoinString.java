@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.membership.join;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;

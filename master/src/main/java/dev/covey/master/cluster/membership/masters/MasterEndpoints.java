@@ -2,7 +2,6 @@ package dev.covey.master.cluster.membership.masters;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
-import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -14,6 +13,7 @@ import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.platform.version.RecoveryRecord;
 import dev.covey.model.Epoch;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;

@@ -1,4 +1,4 @@
-package dev.covey.master.cluster.membership;
+package dev.covey.master.platform.version;
 
 import dev.covey.model.Epoch;
 import dev.covey.model.StoredAt;
