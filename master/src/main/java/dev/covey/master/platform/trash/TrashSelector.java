@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * What a caller has named in the trash. Several entries can have one name.
  *
- * @param text an entry's id, a name, or a name after its sort, as in {@code volume/data}
+ * @param text an entry's id, a name, or a thing's name or id after its sort, as in {@code volume/data}
  */
 record TrashSelector(String text) {
     /**
@@ -28,8 +28,10 @@ record TrashSelector(String text) {
                 .get(CoreKinds.TRASH, text)
                 .map(Stream::of)
                 .orElseGet(() -> resources.stream(CoreKinds.TRASH)
-                        .filter(entry ->
-                                entry.name().equals(name) || qualified(entry).equals(name)))
+                        .filter(entry -> entry.name().equals(name)
+                                || qualified(entry).equals(name)
+                                || text.equals(
+                                        entry.spec().sort() + "/" + entry.spec().subjectId())))
                 .filter(actor::sees)
                 .toList();
         if (found.isEmpty()) {

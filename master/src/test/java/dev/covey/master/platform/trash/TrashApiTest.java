@@ -84,7 +84,7 @@ final class TrashApiTest {
 
         assertThat(root.send("POST trash/data:restore {}").text()).contains("name_taken");
 
-        assertThat(ok(root, "POST trash/data:restore {'name': 'old'}")
+        assertThat(ok(root, "POST trash/volume%2F" + first + ":restore {'name': 'old'}")
                         .path("id")
                         .asString())
                 .isEqualTo(first);
