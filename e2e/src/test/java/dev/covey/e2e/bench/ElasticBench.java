@@ -66,7 +66,7 @@ final class ElasticBench {
             TwoNetworkLab.covey(master, "volume create data --size 300M");
             TwoNetworkLab.covey(
                     master,
-                    "cluster create blog --image first --volume data:/data --port 8001 --instance-port 80 -- sh -c 'trap exit TERM; httpd -f -p 80 -h /www & wait'");
+                    "service create blog --image first --volume data:/data --port 8001 --instance-port 80 -- sh -c 'trap exit TERM; httpd -f -p 80 -h /www & wait'");
             String request = "curl -fsS -m 30 -o /dev/null -w \"%{time_total}\\n\" 10.77.0.10:8001/version";
             RunningProcess client = master.start(
                     "client",

@@ -277,7 +277,7 @@ final class DeployTest {
         PodmanSetup.socatImage(master, "/root/socat.tar");
         machines.covey(master, "image import socat /root/socat.tar");
         String echo = " -- sh -c 'trap exit TERM; socat UDP-RECVFROM:53,fork SYSTEM:\"read x; echo $WORD\" & wait'";
-        assertThat(covey("cluster create dns --image socat --env WORD=one --host-port 53:53/udp" + echo))
+        assertThat(covey("service create dns --image socat --env WORD=one --host-port 53:53/udp" + echo))
                 .endsWith("exit 0\n");
         awaitDatagram("one");
         assertThat(covey("instance create other --image socat --port 53:53/udp" + echo))
