@@ -81,7 +81,7 @@ final class UpgradeUnderLoadTest {
             }
             lab.create(master);
             lab.join(worker, "worker");
-            new UpgradedProject(lab, master, List.of(worker)).create();
+            new UpgradedProject(lab, master, List.of(worker)).startRegistry();
             var data = new UpgradedData(lab, master, List.of(worker));
             data.create();
             lab.run(master, "covey upgrade --from /srv/covey-" + NEXT);

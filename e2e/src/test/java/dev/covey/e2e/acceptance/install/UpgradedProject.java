@@ -30,10 +30,19 @@ final class UpgradedProject {
         this.workers = workers;
     }
 
-    /** Applies the file for the first time, and writes to its volume. */
-    void create() {
+    /** Starts a registry on the last worker, and returns the reference of its image. */
+    String startRegistry() {
         LabHost registry = workers.getLast();
         PodmanSetup.image(registry, "/root/web.tar");
+        String image = PodmanSetup.registry(registry, "/root/web.tar", "its-secret");
+        lab.run(master, "covey node update %s --label image-pulls=trusted".formatted(registry.name()));
+        lab.run(master, "covey secret create registry --user ci --from-file - <<<its-secret");
+        return image;
+    }
+
+    /** Applies the file for the first time, and writes to its volume. */
+    void create() {
+
         master.run("""
                 mkdir /root/notes && cd /root/notes && cat >compose.yaml <<'END'
                 services:
@@ -55,9 +64,7 @@ final class UpgradedProject {
                 volumes:
                   data: {x-covey: {bytes: 300MiB}}
                 END
-                """.formatted(PodmanSetup.registry(registry, "/root/web.tar", "its-secret")));
-        lab.run(master, "covey node update %s --label image-pulls=trusted".formatted(registry.name()));
-        lab.run(master, "covey secret create registry --user ci --from-file - <<<its-secret");
+                """.formatted(startRegistry()));
         apply("first");
         lab.run(master, IN_DB.formatted("echo kept >/data/note"));
         db = processes("db");
