@@ -17,7 +17,7 @@ public final class TakeOverOption {
     public void ask(GlobalOptions options, List<String> takeovers) {
         takeovers.forEach(takeover -> options.output().note("! " + CellFormatter.safe(takeover)));
         if (!given) {
-            ConfirmOption.askOrRequire(FLAG, "Take this over");
+            ConfirmOption.askOrRequire(FLAG, "Deploy with this takeover");
         }
     }
 }

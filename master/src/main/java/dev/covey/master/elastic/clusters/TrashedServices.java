@@ -12,6 +12,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.trash.TrashBin;
 import dev.covey.master.platform.trash.TrashRestore;
 import dev.covey.master.platform.trash.TrashRestorer;
+import dev.covey.master.platform.trash.TrashRows;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterStatus;
@@ -133,6 +134,14 @@ public final class TrashedServices implements TrashRestorer {
     @Override
     public Key restore(TrashRestore restore) {
         var saved = restore.subject(ElasticKinds.ELASTIC_CLUSTER);
+        AutomaticMounts.projectOf(restore.entry().spec().place())
+                .flatMap(project -> TrashRows.entryOf(restore.resources(), ElasticKinds.PROJECT.kind(), project))
+                .ifPresent(project -> {
+                    throw CommandPreconditions.conflict(
+                            "project_in_trash",
+                            "It was a part of project '%s', which is in the trash. Restore that first."
+                                    .formatted(project.name()));
+                });
         String name = restore.subjectName(CoreKinds.CLUSTER);
         TrashedLaunch.putBack(restore);
         putBack(restore, saved, name, Set.of(saved.id()));

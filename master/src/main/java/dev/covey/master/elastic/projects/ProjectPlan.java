@@ -330,7 +330,12 @@ final class ProjectPlan {
                             .formatted(order.name(), was.source()));
         }
 
-        takenVolumes()
+        Stream<Resource<VolumeSpec, VolumeStatus>> orphans =
+                ProjectVolumes.all(changes.resources(), order.id(), target.owned(changes.resources())).values().stream()
+                        .flatMap(volume -> before.get(GuestKinds.VOLUME, volume.id()).stream())
+                        .filter(volume -> !was.owns(volume.id()) && TrashedProjects.isOrphan(before, volume.spec()));
+        Stream.concat(takenVolumes(), orphans)
+                .distinct()
                 .filter(volume -> PlacedVolume.of(before, volume).location().provisioned()
                         || volume.spec().holdsData())
                 .forEach(volume -> sentences.add(

@@ -140,7 +140,7 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
             return named;
         }
         return named.filter(found -> ProjectSpec.owning(resources, found.id()).isEmpty()
-                && found.spec().declaredBy().isEmpty()
+                && (found.spec().declaredBy().isEmpty() || TrashedProjects.isOrphan(resources, found.spec()))
                 && !isUsedElsewhere(found));
     }
 

@@ -137,24 +137,42 @@ public final class TrashedProjects implements TrashRestorer {
 
     /** Gives a new project the automatic volumes of its predecessor too, whose entry can then expire. */
     static void succeed(ChangeSequence changes, String id, String name) {
-        predecessor(changes.resources(), name)
-                .ifPresent(entry -> changes.write(builder -> {
-                    String old = AutomaticMounts.ownerIn(entry.spec().subjectId(), "");
-                    AutomaticMounts.declared(changes.resources(), owner -> owner.startsWith(old))
-                            .filter(volume -> !volume.spec().inTrash())
-                            .forEach(volume -> {
-                                VolumeSpec.DeclaredBy by =
-                                        volume.spec().declaredBy().orElseThrow();
-                                builder.update(
-                                        volume.resource(),
-                                        volume.spec()
-                                                .withDeclaredBy(Optional.of(new VolumeSpec.DeclaredBy(
-                                                        AutomaticMounts.ownerIn(
-                                                                id, by.owner().substring(old.length())),
-                                                        by.path()))));
-                            });
-                    builder.update(entry, entry.spec().withAwaits(List.of()));
-                }));
+        var entry = predecessor(changes.resources(), name);
+        changes.write(builder -> {
+            AutomaticMounts.declared(changes.resources(), _ -> true)
+                    .filter(volume -> !volume.spec().inTrash())
+                    .forEach(volume -> {
+                        VolumeSpec.DeclaredBy by = volume.spec().declaredBy().orElseThrow();
+                        String service = by.owner().substring(by.owner().indexOf('/') + 1);
+                        boolean left = isOrphan(changes.resources(), volume.spec())
+                                ? volume.name().equals(AutomaticMounts.nameOf(name + "-" + service, by.path()))
+                                        && volume.mounters(changes.resources())
+                                                .findAny()
+                                                .isEmpty()
+                                : entry.filter(old -> by.owner()
+                                                .equals(AutomaticMounts.ownerIn(
+                                                        old.spec().subjectId(), service)))
+                                        .isPresent();
+                        if (left) {
+                            builder.update(
+                                    volume.resource(),
+                                    volume.spec()
+                                            .withDeclaredBy(Optional.of(new VolumeSpec.DeclaredBy(
+                                                    AutomaticMounts.ownerIn(id, service), by.path()))));
+                        }
+                    });
+            entry.ifPresent(old -> builder.update(old, old.spec().withAwaits(List.of())));
+        });
+    }
+
+    /** Returns whether Covey gave a volume to a project that is gone for good. Only its name can tell whose it was. */
+    static boolean isOrphan(Resources resources, VolumeSpec volume) {
+        return volume.declaredBy()
+                .flatMap(by -> AutomaticMounts.projectOf(by.owner()))
+                .filter(project -> resources.get(ElasticKinds.PROJECT, project).isEmpty()
+                        && TrashRows.entryOf(resources, ElasticKinds.PROJECT.kind(), project)
+                                .isEmpty())
+                .isPresent();
     }
 
     @Override

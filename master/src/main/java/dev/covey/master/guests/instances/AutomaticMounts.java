@@ -7,6 +7,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.CommandSequence;
 import dev.covey.master.platform.trash.TrashBin;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.TrashSpec;
@@ -45,6 +46,16 @@ public final class AutomaticMounts {
     /** The same for the service with this name in the project with this id. An empty name gives the prefix of all. */
     public static String ownerIn(String project, String service) {
         return project + "/" + service;
+    }
+
+    /** Returns the name that Covey wants for the volume at a path of an instance or a service. */
+    public static String nameOf(String user, String path) {
+        return DisplayNames.prefix(user, 36) + "-" + DisplayNames.prefix(path.replaceFirst(".*/", ""), 18);
+    }
+
+    /** Returns the id of the project in an owner; empty for a service that is in none. */
+    public static Optional<String> projectOf(String owner) {
+        return Optional.of(owner.indexOf('/')).filter(slash -> slash > 0).map(slash -> owner.substring(0, slash));
     }
 
     /** Returns the volumes whose owner matches, with those in the trash, newest first. */

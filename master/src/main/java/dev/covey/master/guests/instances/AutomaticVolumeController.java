@@ -3,7 +3,6 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.version.FeatureLevel;
-import dev.covey.model.DisplayNames;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
@@ -121,10 +120,7 @@ public final class AutomaticVolumeController implements Controller {
                 VolumeMount.automatic(context.id("volume %s %s".formatted(instance.id(), path.get())), path.get()));
         if (planned.isEmpty()) {
             String owner = service.map(Resource::name).orElse(instance.name());
-            String name = resources.freeName(
-                    GuestKinds.VOLUME,
-                    DisplayNames.prefix(owner, 36) + "-"
-                            + DisplayNames.prefix(path.get().replaceFirst(".*/", ""), 18));
+            String name = resources.freeName(GuestKinds.VOLUME, AutomaticMounts.nameOf(owner, path.get()));
             builder.create(
                     ResourceMeta.first(mount.volume(), name, context.time()),
                     VolumeSpec.growing(report.declaredBytes().orElseThrow())

@@ -80,6 +80,14 @@ public final class TrashRestore extends CommandSequence {
     /** Creates a saved resource again, with its id. */
     public void putBack(Resource<?, ?> saved, String newName, ResourceSpec spec) {
         write(builder -> builder.create(saved.meta().named(newName).next(), spec));
+        if (!newName.equals(saved.name())) {
+            // What a rollback or a new image has replaced must not pass for a part of the next thing with the old name.
+            write(builder -> resources().stream(CoreKinds.TRASH)
+                    .filter(other -> !other.id().equals(entry.id())
+                            && other.spec().subject().equals(saved.key().toString()))
+                    .forEach(other ->
+                            builder.update(other, other.meta().named(newName).next(), other.spec())));
+        }
     }
 
     /** The same for a part of the subject, which gets a number if its name is taken. */

@@ -59,6 +59,14 @@ public final class TrashRows {
                 .flatMap(id -> resources.get(CoreKinds.TRASH, id).stream());
     }
 
+    /** Returns the entry of a deleted resource. */
+    public static Optional<Resource<TrashSpec, NoStatus>> entryOf(Resources resources, Kind kind, String id) {
+        return entriesWith(resources, kind)
+                .filter(entry ->
+                        entry.spec().subjectId().equals(id) && entry.spec().cause() == TrashSpec.TrashCause.DELETED)
+                .findFirst();
+    }
+
     /** Returns the resources of a type that an entry has saved, without their statuses. */
     public static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> saved(
             StoreView view, Resource<TrashSpec, NoStatus> entry, Type<S, T> type) {

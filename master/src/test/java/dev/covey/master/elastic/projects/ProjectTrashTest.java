@@ -2,9 +2,12 @@ package dev.covey.master.elastic.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.guests.instances.AutomaticMounts;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeSpec;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,5 +109,35 @@ final class ProjectTrashTest {
         cluster.deploy("shop", SHOP);
 
         assertThat(cluster.project("shop").owns(first)).isTrue();
+    }
+
+    @Test
+    void aServiceWaitsInTheTrashForItsProject() {
+        cluster.deploy("shop", SHOP.replace("web: {image", "front: {image"));
+        deleteAll();
+        assertThat(cluster.root.send("POST trash/shop-web:restore {}").text()).contains("project_in_trash");
+    }
+
+    @Test
+    void theVolumesThatCoveyGaveAnErasedProjectAreTakenOverAndNotMadeAnew() {
+        var named = cluster.resources().find(GuestKinds.VOLUME, "shop-data");
+        var gaveDb = Optional.of(new VolumeSpec.DeclaredBy(AutomaticMounts.ownerIn("erased", "db"), "/db"));
+        var gaveWeb = Optional.of(new VolumeSpec.DeclaredBy(AutomaticMounts.ownerIn("erased", "web"), "/www"));
+        VolumeSpec filled = named.spec().withOrigin(new VolumeSpec.Origin("w1", "", "copy"));
+        cluster.seed.create("blog-data", filled.withDeclaredBy(gaveDb));
+        cluster.seed.create("blog-web-www", filled.withDeclaredBy(gaveWeb));
+
+        String file =
+                "{services: {db: {image: postgres, volumes: ['data:/db']}, web: {image: nginx}}, volumes: {data: {}}}";
+        assertThat(cluster.ask("blog", file).text()).contains("takes_over", "'blog-data'", "'blog-web-www'");
+        cluster.carryOut(
+                ProjectFixture.takeOver(cluster.root, "blog", ProjectFixture.definition(file), ProjectFixture.SOURCE));
+
+        assertThat(cluster.names(GuestKinds.VOLUME))
+                .containsExactlyInAnyOrder("shop-data", "blog-data", "blog-web-www");
+        assertThat(cluster.service("blog-db").member().onWorker().orElseThrow().mounts("blog-data"))
+                .isTrue();
+        assertThat(cluster.service("blog-web").member().onWorker().orElseThrow().mounts("blog-web-www"))
+                .isTrue();
     }
 }
