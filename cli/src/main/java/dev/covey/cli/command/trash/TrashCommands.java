@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -89,13 +90,14 @@ public final class TrashCommands {
                     String newName,
             @Option(names = "--plan", description = "Show what would change, and change nothing.") boolean plan) {
         OutputPrinter output = options.output();
-        String path = ApiRequests.of(ALL, entries(options, name).getLast().id()) + ":restore";
+        String path = ApiRequests.of(ALL, name) + ":restore";
         var body = new Api.RestoreFromTrashRequest().name(newName);
         if (plan) {
-            output.plan(options.client().post(path + "?plan=true", body));
+            output.plan(explained(name, () -> options.client().post(path + "?plan=true", body)));
             return;
         }
-        var restored = Api.RestoredFromTrash.of(post(options, path, body));
+        var restored =
+                Api.RestoredFromTrash.of(explained(name, () -> options.client().post(path, body)));
         CellFormatter.texts(restored.notes()).forEach(output::note);
         if (restored.kind().equals("operation")) {
             follow.awaitResult(
@@ -111,14 +113,22 @@ public final class TrashCommands {
         }
     }
 
-    private static ApiReply post(GlobalOptions options, String path, Api.RestoreFromTrashRequest body) {
+    private static ApiReply explained(String name, Supplier<ApiReply> request) {
         try {
-            return options.client().post(path, body);
+            return request.get();
         } catch (CliException e) {
-            throw e.code().equals("name_taken")
-                    ? new CliException(e.exit(), e.getMessage() + " Use --as NEW.", e.problem())
-                    : e;
+            throw switch (e.code()) {
+                case "name_taken" -> new CliException(e.exit(), e.getMessage() + " Use --as NEW.", e.problem());
+                case "not_found" -> missing(name);
+                default -> e;
+            };
         }
+    }
+
+    private static CliException missing(String name) {
+        return new CliException(
+                ExitCode.NOT_FOUND,
+                "The trash has no '%s'. See 'covey trash list'.".formatted(CellFormatter.quoted(name)));
     }
 
     @Command(name = "empty", description = "Erases all entries for good, or those with a name.")
@@ -131,7 +141,8 @@ public final class TrashCommands {
         OutputPrinter output = options.output();
         String path = ApiRequests.of(ALL) + ":empty";
         var body = new Api.EmptyTrashRequest().name(name);
-        var planned = Api.EmptiedTrash.of(options.client().post(path + "?plan=true", body));
+        var planned = Api.EmptiedTrash.of(
+                explained(String.valueOf(name), () -> options.client().post(path + "?plan=true", body)));
         if (planned.entries() == 0) {
             output.done(planned, EMPTY);
             return;
@@ -183,9 +194,7 @@ public final class TrashCommands {
         List<String> kinds =
                 found.stream().map(TrashCommands::qualified).distinct().sorted().toList();
         if (kinds.isEmpty()) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND,
-                    "The trash has no '%s'. See 'covey trash list'.".formatted(CellFormatter.quoted(name)));
+            throw missing(name);
         }
         if (kinds.size() > 1) {
             throw new CliException(
