@@ -8,7 +8,7 @@ usualTest(
     await page.getByRole("button", { name: "Plan the upgrade" }).click();
     await expect(page.getByText(/order: ams-1, hel-1, .*fra-2, .*fra-1\./)).toBeVisible();
     await page.getByRole("button", { name: "Start", exact: true }).click();
-    await expect(page.getByText("Upgrade to 0.3.0: running.")).toBeVisible();
+    await expect(page.getByText("Upgrade to 0.4.0: running.")).toBeVisible();
     await expect(page.getByRole("button", { name: "Plan a rollback" })).toHaveAttribute(
       "aria-disabled",
       "true",

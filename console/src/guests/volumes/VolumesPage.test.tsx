@@ -67,7 +67,9 @@ test("replicas show their age, before and after a failover", async ({
 });
 
 test("a volume whose replica's worker is removed is degraded", async ({ page, enter, cluster }) => {
-  await cluster.api("DELETE", "instances/builder?destroyData=true");
+  await cluster.api("DELETE", "instances/builder");
+  await cluster.api("POST", "trash:empty", { forever: true });
+  await cluster.advance(30_000);
   await cluster.api("PATCH", "volumes/uploads", { replicateTo: "lon-1" });
   await cluster.api("DELETE", "nodes/lon-1");
   await cluster.advance(3000);

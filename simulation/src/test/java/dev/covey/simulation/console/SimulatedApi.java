@@ -156,7 +156,7 @@ final class SimulatedApi {
 
         @Override
         public Release find(String source, Optional<ReleaseVersion> version) {
-            return new Release(new ReleaseVersion(0, 3, 0), Map.of("amd64", new Artifact(source, "0".repeat(64))));
+            return new Release(new ReleaseVersion(0, 4, 0), Map.of("amd64", new Artifact(source, "0".repeat(64))));
         }
 
         @Override
