@@ -50,6 +50,7 @@ final class CapacityTest {
         assertThat(root.post(SELF + "/routes", "{\"name\":\"west\"}").code()).isEqualTo("quota");
 
         assertThat(root.delete(USERS + "/anna").status()).isEqualTo(204);
+        emptyTheTrash();
         assertThat(root.post(USERS, "{\"name\":\"ben\"}").status()).isEqualTo(201);
     }
 
@@ -75,6 +76,7 @@ final class CapacityTest {
         assertThat(root.patch(USERS + "/anna", "{\"enabled\":false}").status()).isEqualTo(200);
         assertThat(note(10).status()).isEqualTo(200);
         assertThat(root.delete(USERS + "/anna").status()).isEqualTo(204);
+        emptyTheTrash();
     }
 
     @Test
@@ -83,6 +85,7 @@ final class CapacityTest {
         root.post(USERS, "{\"name\":\"ben\"}");
         assertThat(fixture.store.view().costBytes()).isGreaterThan(before + 2000);
         root.delete(USERS + "/ben");
+        emptyTheTrash();
         assertThat(fixture.store.view().costBytes()).isEqualTo(before);
     }
 
@@ -100,6 +103,11 @@ final class CapacityTest {
         fillTo(SMALL.limitBytes() + 1000);
         assertThat(promote("tiny", 70L << 20).code()).isEqualTo("node_too_small");
         assertThat(promote("twin", SMALL.heapBytes() - 1000).status()).isEqualTo(200);
+    }
+
+    /** A cluster does this by itself while its database is nearly full. */
+    private void emptyTheTrash() {
+        assertThat(root.send("POST trash:empty {'forever': true}").status()).isEqualTo(200);
     }
 
     private TestApiClient.Answer promote(String node, long heapBytes) {
