@@ -93,6 +93,7 @@ final class TestSelectionTest {
                         "dev.covey.master.wiring.DerivedCommandsTest",
                         "dev.covey.master.wiring.SecretCommandsTest",
                         "dev.covey.master.wiring.ServicesAndJobsTest",
+                        "dev.covey.master.wiring.TrashCommandsTest",
                         "dev.covey.master.wiring.VolumeSettingsTest",
                         "dev.covey.master.wiring.WorkerTrustTest",
                         "dev.covey.master.wiring.WorkloadPlansTest");
