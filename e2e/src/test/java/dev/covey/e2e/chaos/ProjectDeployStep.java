@@ -61,7 +61,10 @@ final class ProjectDeployStep {
             String version = services.contains("notes-named-one") ? "one" : "two";
             assertThat(services).containsOnlyOnce("notes-named-");
             for (String service : new String[] {"kept", "named-" + version}) {
-                assertThat(cluster.covey("instance logs notes-%s-1".formatted(service))
+                // A restore from the trash gives the service its next instance.
+                String instance = cluster.covey("instance list")
+                        .replaceAll("(?s).*\\b(notes-%s-[0-9]+) .*".formatted(service), "$1");
+                assertThat(cluster.covey("instance logs " + instance)
                                 .strip()
                                 .lines()
                                 .toList()
