@@ -21,6 +21,7 @@ import dev.covey.master.guests.images.ImageDownloadJob;
 import dev.covey.master.guests.images.ImageEndpoints;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.images.UnreadArchives;
 import dev.covey.master.guests.instances.AutomaticVolumeController;
 import dev.covey.master.guests.instances.FailureHistoryController;
 import dev.covey.master.guests.instances.FlavorKind;
@@ -131,6 +132,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
                 new ProtectionController(),
                 new TrashSpaceController(term.context().products().rowsLeftInTrash()),
                 new OperationScheduler(new RollbackTrash()),
+                new OperationScheduler(new UnreadArchives()),
                 new FailureHistoryController(),
                 new NetworkController(),
                 new OperationScheduler(new ScheduledRepositoryJobs()));
@@ -162,6 +164,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
                 new SnapshotJob(images, TaskRunner::pause),
                 new ImagePullJob(images, jobs.seals()::open, jobs.clock()),
                 new ImageDownloadJob(jobs.steps(), jobs.images(), jobs.credentials(), jobs.clock()),
+                new UnreadArchives.ReadJob(jobs.steps(), jobs.images()),
                 new PoolJob(jobs.broker(), jobs.steps()),
                 new MigrationJob(jobs.broker(), jobs.steps(), jobs.clock(), TaskRunner::pause)));
         Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, jobs.broker(), jobs.steps())));

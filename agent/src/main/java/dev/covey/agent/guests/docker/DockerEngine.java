@@ -14,6 +14,7 @@ import dev.covey.agent.platform.host.ContainerIds;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
+import dev.covey.model.guests.storage.ImageArchive;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -46,7 +47,7 @@ public final class DockerEngine implements InstanceEngine {
     public static final String ENGINE_RECORD = "container-engine";
 
     /** This machine's architecture, as images name it. */
-    public static final String ARCHITECTURE = RootArchive.ARCHITECTURE;
+    public static final String ARCHITECTURE = ImageArchive.ARCHITECTURE;
 
     /** The label that names the node that owns a container or network. */
     static final String NODE = "covey.node";

@@ -2,6 +2,7 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.model.guests.storage.ImageArchive;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.InstanceItem;
 import java.io.IOException;
@@ -48,8 +49,8 @@ final class ImageLoader {
             if (layout.equals("root")) {
                 load(new RootArchive(content, digest, name(digest)), digest);
             } else {
-                try (ForeignArchive archive = new ForeignArchive(content)) {
-                    load(archive.image(name(digest)), digest);
+                try (ImageArchive archive = new ImageArchive(content)) {
+                    load(RootArchive.of(archive, name(digest)), digest);
                 }
             }
             return null;
@@ -75,9 +76,9 @@ final class ImageLoader {
             return false;
         }
         JsonNode config =
-                access.call("to read the image", _ -> ForeignArchive.readJson(Files.newInputStream(file.get())));
+                access.call("to read the image", _ -> ImageArchive.readJson(Files.newInputStream(file.get())));
         List<String> digests =
-                access.call("to read the image", _ -> ForeignArchive.layerDigests(config, instance.getLayersCount()));
+                access.call("to read the image", _ -> ImageArchive.layerDigests(config, instance.getLayersCount()));
         int present = needAllLayers.contains(image) ? 0 : access.call("to list images", _ -> countPresent(digests));
         List<RootArchive.ImageLayer> layers = new ArrayList<>();
         for (int i = 0; i < digests.size(); i++) {
@@ -122,7 +123,7 @@ final class ImageLoader {
         for (String other : access.imageNames().keySet()) {
             if (other.startsWith(name(""))) {
                 List<String> layers =
-                        ForeignArchive.hexadecimal(access.inspectImage(other).at("/RootFS/Layers"));
+                        ImageArchive.hexadecimal(access.inspectImage(other).at("/RootFS/Layers"));
                 int firstDifference = Arrays.mismatch(digests.toArray(), layers.toArray());
                 most = Math.max(most, firstDifference < 0 ? digests.size() : firstDifference);
             }

@@ -3,6 +3,7 @@ package dev.covey.agent.guests.docker;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.requests.NodeReplyStream;
+import dev.covey.model.guests.storage.ImageArchive;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
@@ -149,7 +150,7 @@ final class RegistryPulls {
                             .timeout(EngineRequest.COPY_TIMEOUT)
                             .open(),
                     saved);
-            try (ForeignArchive archive = new ForeignArchive(saved)) {
+            try (ImageArchive archive = new ImageArchive(saved)) {
                 sendFiles(archive, proof, known, scratch, out);
             }
         } finally {
@@ -158,7 +159,7 @@ final class RegistryPulls {
     }
 
     private static void sendFiles(
-            ForeignArchive archive, Content.Builder proof, Set<String> known, Path scratch, NodeReplyStream out)
+            ImageArchive archive, Content.Builder proof, Set<String> known, Path scratch, NodeReplyStream out)
             throws IOException {
         List<Content> contents = new ArrayList<>();
         List<String> lacking = new ArrayList<>();

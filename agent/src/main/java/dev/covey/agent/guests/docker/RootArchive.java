@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.model.guests.storage.ImageArchive;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import java.io.ByteArrayInputStream;
@@ -42,8 +43,6 @@ record RootArchive(List<ImageLayer> layers, String name, JsonNode settings) {
      */
     private static final List<String> STANDARD_SETTINGS =
             List.of("User", "ExposedPorts", "Env", "Entrypoint", "Cmd", "Volumes", "WorkingDir", "StopSignal");
-
-    static final String ARCHITECTURE = System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64";
 
     /** Opens the tar file of a layer, which may be compressed. */
     interface Content {
@@ -113,7 +112,7 @@ record RootArchive(List<ImageLayer> layers, String name, JsonNode settings) {
                 layers.stream().map(layer -> "sha256:" + layer.digest()).toList();
         return Json.bytes(Map.of(
                 "architecture",
-                ARCHITECTURE,
+                ImageArchive.ARCHITECTURE,
                 "os",
                 "linux",
                 "config",
@@ -149,5 +148,18 @@ record RootArchive(List<ImageLayer> layers, String name, JsonNode settings) {
 
     private static InputStream zeros(int count) {
         return new ByteArrayInputStream("\0".repeat(count).getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Returns the files and settings of an archive's last image under a name. It is valid while that is open. */
+    static RootArchive of(ImageArchive archive, String name) throws IOException {
+        List<String> files = archive.files().stream().skip(1).toList();
+        JsonNode config = archive.configuration();
+        List<String> digests = ImageArchive.layerDigests(config, files.size());
+        List<ImageLayer> layers = new ArrayList<>();
+        for (int i = 0; i < files.size(); i++) {
+            String file = files.get(i);
+            layers.add(new ImageLayer(() -> archive.open(file), archive.bytes(file), digests.get(i)));
+        }
+        return new RootArchive(layers, name, config.path("config"));
     }
 }

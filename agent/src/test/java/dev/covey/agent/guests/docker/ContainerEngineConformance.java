@@ -14,6 +14,7 @@ import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.requests.TaskOutput;
+import dev.covey.model.guests.storage.ImageArchive;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.ids.IdGenerator;
@@ -295,7 +296,7 @@ abstract class ContainerEngineConformance {
                 {'architecture': '%s', 'os': 'linux',
                  'config': {'Env': ['KEPT=yes', 'CONTAINERS_CONF', 'CONT*'], 'Labels': %s},
                  'rootfs': {'type': 'layers', 'diff_ids': ['sha256:%s']}}
-                """.formatted(RootArchive.ARCHITECTURE, hostile, Sha256Digests.hex(layer)));
+                """.formatted(ImageArchive.ARCHITECTURE, hostile, Sha256Digests.hex(layer)));
         byte[] manifest = json("{'schemaVersion': 2, 'annotations': %s, 'config': %s, 'layers': [%s]}"
                 .formatted(hostile, descriptor("config.v1+json", config), descriptor("layer.v1.tar", layer)));
         Map<String, byte[]> files = new HashMap<>(Map.of(

@@ -53,7 +53,7 @@ import java.util.Optional;
  * @param hostPorts Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They
  *     make a service stateful.
  * @param stateful Whether it has one instance that stays on its worker and is updated in place, keeping its volumes.
- *     Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a
+ *     Each VOLUME of its image gets one. A new service of one instance is stateful by default if its image has a
  *     VOLUME.
  * @param together Affinity group: its instances share a worker.
  * @param protect Whether its volumes are replicated to another worker, where it starts if its own worker is lost. Like

@@ -83,8 +83,8 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
         } finally {
             images.discard(staged);
         }
-        String id = context.resources().find(GuestKinds.IMAGE, name).id();
-        steps.run(context, "complete " + id, new CompleteImage(id));
+        var stored = context.resources().find(GuestKinds.IMAGE, name);
+        steps.run(context, "complete " + stored.id(), CompleteImage.of(stored, images));
         return "image " + name;
     }
 

@@ -179,7 +179,7 @@ public final class ImageEndpoints {
         byte[] content = call.request().body();
         long arrived = append(spec, BlobChunks.offset(call), content);
         if (arrived == spec.bytes() && !spec.complete()) {
-            var _ = executor.execute(call, new CompleteImage(image.id()));
+            var _ = executor.execute(call, CompleteImage.of(image, blobs));
         }
         return ApiResponse.json(new ImageProgressView(arrived));
     }

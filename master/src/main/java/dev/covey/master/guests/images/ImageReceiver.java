@@ -73,8 +73,8 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
         boolean complete = false;
         try {
             receive(worker, new ImageBlob(image.digest(), image.bytes()));
-            String id = context.resources().find(GuestKinds.IMAGE, name).id();
-            steps.run(context, "complete %.12s".formatted(image.digest()), new CompleteImage(id));
+            var stored = context.resources().find(GuestKinds.IMAGE, name);
+            steps.run(context, "complete %.12s".formatted(image.digest()), CompleteImage.of(stored, images));
             complete = true;
         } finally {
             if (!complete && !context.isSuspended()) {

@@ -14,6 +14,7 @@ import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.ControlPlane;
 import dev.covey.master.wiring.StepScheduler;
 import dev.covey.master.wiring.TestApiClient;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
@@ -21,12 +22,15 @@ import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +40,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -123,6 +128,32 @@ final class ImageDownloadTest {
         awaitState(start("/disk", SHA256), "Succeeded");
 
         assertThat(content).hasBinaryContent(QCOW2);
+    }
+
+    @Test
+    void anArchiveOfAnEarlierReleaseIsReadOnce() throws IOException {
+        byte[] archive = ImageArchives.withConfiguration("{\"config\": {\"Volumes\": {\"/data\": {}}}}");
+        String digest = Sha256Digests.hex(archive);
+        long _ = blobs.append(digest, archive.length, 0, ByteBuffer.wrap(archive));
+        new ResourceSeeder(fixture.store)
+                .create(
+                        "old",
+                        new ImageSpec(
+                                digest,
+                                archive.length,
+                                ImageSpec.Layout.ARCHIVE,
+                                true,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()));
+
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> new Resources(fixture.store.view())
+                        .find(GuestKinds.IMAGE, "old")
+                        .spec()
+                        .declares()
+                        .volumes());
+        assertThat(root.get(SELF + "/operations").json().path("items")).hasSize(1);
     }
 
     @Test
@@ -336,7 +367,9 @@ final class ImageDownloadTest {
                         fixture.dependencies().trust().seals(), (_, _, _) -> new CompletableFuture<>(), _ ->
                                 new byte[] {1}),
                 fixture.telemetry,
-                new JobRegistry(List.of(new ImageDownloadJob(steps, blobs, fixture.vault, clock))),
+                new JobRegistry(List.of(
+                        new ImageDownloadJob(steps, blobs, fixture.vault, clock),
+                        new UnreadArchives.ReadJob(steps, blobs))),
                 tasks,
                 AllProducts.DEFAULT);
         return new ControlPlane(context, StepScheduler.threads(clock)).start();

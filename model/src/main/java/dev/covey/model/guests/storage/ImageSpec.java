@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param complete whether the upload is complete
  * @param snapshotOf the name of the instance whose disk it was made from; absent for other images
  * @param pulled present for an image from a registry
+ * @param hasVolumes whether an archive has a VOLUME; absent for other layouts, and for an archive that is not read yet
  */
 @OmitsAbsentFields
 public record ImageSpec(
@@ -24,7 +25,8 @@ public record ImageSpec(
         Layout layout,
         boolean complete,
         Optional<String> snapshotOf,
-        Optional<PulledImage> pulled)
+        Optional<PulledImage> pulled,
+        Optional<Boolean> hasVolumes)
         implements ResourceSpec {
 
     /** Maximum image size: 64 GiB. */
@@ -63,6 +65,24 @@ public record ImageSpec(
                 pulled.isPresent() == (layout == Layout.LAYERS), "layout", "can be layers only for a pulled image.");
     }
 
+    /** Creates an image; as an archive, it has no VOLUME. */
+    public ImageSpec(
+            String digest,
+            long bytes,
+            Layout layout,
+            boolean complete,
+            Optional<String> snapshotOf,
+            Optional<PulledImage> pulled) {
+        this(
+                digest,
+                bytes,
+                layout,
+                complete,
+                snapshotOf,
+                pulled,
+                Optional.of(false).filter(_ -> layout == Layout.ARCHIVE));
+    }
+
     /** Creates an image that is one file. */
     public ImageSpec(String digest, long bytes, Layout layout, boolean complete, Optional<String> snapshotOf) {
         this(digest, bytes, layout, complete, snapshotOf, Optional.empty());
@@ -75,7 +95,12 @@ public record ImageSpec(
 
     /** Returns a copy marked as completely uploaded. */
     public ImageSpec asUploaded() {
-        return new ImageSpec(digest, bytes, layout, true, snapshotOf, pulled);
+        return new ImageSpec(digest, bytes, layout, true, snapshotOf, pulled, hasVolumes);
+    }
+
+    /** Returns a copy of an archive that has been read. */
+    public ImageSpec withVolumes(boolean found) {
+        return new ImageSpec(digest, bytes, layout, complete, snapshotOf, pulled, Optional.of(found));
     }
 
     /** Returns a copy with another record of its pull. */
@@ -94,8 +119,9 @@ public record ImageSpec(
                 .toList();
     }
 
-    /** Returns what its configuration says; nothing unless it was pulled. */
+    /** Returns what its configuration says. Only a pulled image's health check counts. */
     public PulledImage.ImageDeclarations declares() {
-        return pulled.map(PulledImage::declares).orElse(PulledImage.ImageDeclarations.NONE);
+        return pulled.map(PulledImage::declares)
+                .orElseGet(() -> new PulledImage.ImageDeclarations(hasVolumes.orElse(false), List.of()));
     }
 }

@@ -1,11 +1,9 @@
-package dev.covey.agent.guests.docker;
+package dev.covey.model.guests.storage;
 
-import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,10 @@ import tools.jackson.databind.JsonNode;
  * engine directly. The engine would adopt the image names in the archive, and forward its annotations to the runtime
  * and to systemd. For one thread.
  */
-final class ForeignArchive implements AutoCloseable {
+public final class ImageArchive implements AutoCloseable {
+
+    /** This machine's architecture, as images name it. */
+    public static final String ARCHITECTURE = System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64";
 
     private static final int MAX_JSON_BYTES = 4 << 20;
 
@@ -29,7 +30,8 @@ final class ForeignArchive implements AutoCloseable {
     private final TarFile tar;
     private final Map<Path, TarArchiveEntry> entries = new HashMap<>();
 
-    ForeignArchive(Path file) throws IOException {
+    /** Reads the names of its files. */
+    public ImageArchive(Path file) throws IOException {
         tar = new TarFile(file);
         tar.getEntries().forEach(entry -> entries.put(plain(entry.getName()), entry));
     }
@@ -39,7 +41,7 @@ final class ForeignArchive implements AutoCloseable {
     }
 
     /** Returns the names of its last image's files: the configuration, and then the layers from the lowest. */
-    List<String> files() throws IOException {
+    public List<String> files() throws IOException {
         if (entries.containsKey(plain("manifest.json"))) {
             JsonNode images = json("manifest.json");
             JsonNode last = images.path(images.size() - 1);
@@ -52,15 +54,14 @@ final class ForeignArchive implements AutoCloseable {
             manifest = json(blob(manifest.path("manifests")
                     .valueStream()
                     .filter(each -> each.at("/platform/architecture")
-                            .asString(RootArchive.ARCHITECTURE)
-                            .equals(RootArchive.ARCHITECTURE))
+                            .asString(ARCHITECTURE)
+                            .equals(ARCHITECTURE))
                     .reduce((_, last) -> last)
-                    .orElseThrow(
-                            () -> new IOException("the archive contains no image for " + RootArchive.ARCHITECTURE))));
+                    .orElseThrow(() -> new IOException("the archive contains no image for " + ARCHITECTURE))));
         }
         return files(
                 blob(manifest.path("config")),
-                manifest.path("layers").valueStream().map(ForeignArchive::blob));
+                manifest.path("layers").valueStream().map(ImageArchive::blob));
     }
 
     private static List<String> files(String configuration, Stream<String> layers) throws IOException {
@@ -75,22 +76,18 @@ final class ForeignArchive implements AutoCloseable {
         return "blobs/" + descriptor.path("digest").asString("").replace(':', '/');
     }
 
-    /** Returns the files and settings of its last image under a name. The result is valid until this is closed. */
-    RootArchive image(String name) throws IOException {
-        List<String> all = files();
-        JsonNode config = json(all.getFirst());
-        List<String> files = all.subList(1, all.size());
-        List<String> digests = layerDigests(config, files.size());
-        List<RootArchive.ImageLayer> layers = new ArrayList<>();
-        for (int i = 0; i < files.size(); i++) {
-            TarArchiveEntry entry = file(files.get(i));
-            layers.add(new RootArchive.ImageLayer(() -> tar.getInputStream(entry), entry.getSize(), digests.get(i)));
-        }
-        return new RootArchive(layers, name, config.path("config"));
+    /** Returns the configuration of its last image. */
+    public JsonNode configuration() throws IOException {
+        return json(files().getFirst());
+    }
+
+    /** Returns the size of one of its files. */
+    public long bytes(String name) throws IOException {
+        return file(name).getSize();
     }
 
     /** Returns the digests of the uncompressed layers that a configuration lists, which must be this many. */
-    static List<String> layerDigests(JsonNode config, int count) throws IOException {
+    public static List<String> layerDigests(JsonNode config, int count) throws IOException {
         List<String> digests = hexadecimal(config.at("/rootfs/diff_ids"));
         if (digests.size() != count) {
             throw new IOException("the archive's layers do not match its configuration");
@@ -99,13 +96,14 @@ final class ForeignArchive implements AutoCloseable {
     }
 
     /** Returns a list of digests without the name of their algorithm. */
-    static List<String> hexadecimal(JsonNode digests) {
+    public static List<String> hexadecimal(JsonNode digests) {
         return digests.valueStream()
                 .map(each -> each.asString("").replaceFirst("^sha256:", ""))
                 .toList();
     }
 
-    InputStream open(String name) throws IOException {
+    /** Opens one of its files. */
+    public InputStream open(String name) throws IOException {
         return tar.getInputStream(file(name));
     }
 
@@ -130,7 +128,7 @@ final class ForeignArchive implements AutoCloseable {
     }
 
     /** Reads JSON of a bounded size, and closes the stream. */
-    static JsonNode readJson(InputStream in) throws IOException {
+    public static JsonNode readJson(InputStream in) throws IOException {
         try (in) {
             return Json.readTree(in.readNBytes(MAX_JSON_BYTES));
         }
