@@ -82,7 +82,8 @@ final class KeptRoots implements RootTrash {
     }
 
     /**
-     * Saves the files of a stopped container that a new image replaces. Its entry may arrive later, so it always tries.
+     * Saves the files of a stopped container that a new image replaces. Their entry arrives with that image. Without
+     * one, as after a restore of the cluster, it only tries.
      */
     void saveReplaced(InstanceItem created) throws InstanceException {
         try {

@@ -6,9 +6,11 @@ import dev.covey.master.platform.dispatch.AssignmentSource;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.ObservedStatusRows;
 import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.master.platform.trash.TrashRows;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceStatus;
@@ -57,9 +59,14 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
         return List.of(key.toString(), GuestItemBuilder.MIGRATION + key.id());
     }
 
+    /** A worker that learns of a new image must know by then that the trash wants the old files. */
     @Override
     public List<Key> affected(Resources resources, Key key) {
-        return withVolumes(resources, key.id());
+        Stream<Key> entries = resources.get(GuestKinds.WORKER_INSTANCE, key.id()).stream()
+                .filter(instance -> !instance.spec().options().root().isEmpty())
+                .flatMap(instance -> TrashRows.entriesWith(resources, instance.key()))
+                .map(Resource::key);
+        return Stream.concat(entries, withVolumes(resources, key.id()).stream()).toList();
     }
 
     /** Returns the keys of an instance and its volumes, which a worker must see change together. */

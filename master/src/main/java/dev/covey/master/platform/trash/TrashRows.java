@@ -53,7 +53,16 @@ public final class TrashRows {
 
     /** Returns the entries that have saved a resource of a kind, without reading the others. */
     public static Stream<Resource<TrashSpec, NoStatus>> entriesWith(Resources resources, Kind kind) {
-        return resources.view().list(PREFIX + Key.specPrefix(kind)).stream()
+        return entriesBelow(resources, PREFIX + Key.specPrefix(kind));
+    }
+
+    /** Returns the entries that have saved one resource. */
+    public static Stream<Resource<TrashSpec, NoStatus>> entriesWith(Resources resources, Key key) {
+        return entriesBelow(resources, copy(key.specRow(), ""));
+    }
+
+    private static Stream<Resource<TrashSpec, NoStatus>> entriesBelow(Resources resources, String prefix) {
+        return resources.view().list(prefix).stream()
                 .map(row -> row.key().substring(row.key().lastIndexOf('/') + 1))
                 .distinct()
                 .flatMap(id -> resources.get(CoreKinds.TRASH, id).stream());
@@ -61,7 +70,7 @@ public final class TrashRows {
 
     /** Returns the entry of a deleted resource. */
     public static Optional<Resource<TrashSpec, NoStatus>> entryOf(Resources resources, Kind kind, String id) {
-        return entriesWith(resources, kind)
+        return entriesWith(resources, new Key(kind, id))
                 .filter(entry ->
                         entry.spec().subjectId().equals(id) && entry.spec().cause() == TrashSpec.TrashCause.DELETED)
                 .findFirst();
