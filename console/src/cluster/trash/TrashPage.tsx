@@ -97,7 +97,7 @@ export default function TrashPage() {
 }
 
 function Row(props: { entry: Trash; adminOnly: string | undefined; onEmpty(): void }) {
-  const { name, kind, cause, createdAt, actor, data, bytes, expiresAt } = props.entry;
+  const { name, kind, cause, createdAt, actor, data, bytes, expiresAt, awaits } = props.entry;
   const now = useNow();
   return (
     <tr>
@@ -111,6 +111,7 @@ function Row(props: { entry: Trash; adminOnly: string | undefined; onEmpty(): vo
       <td data-label="Size">{data.length === 0 ? "—" : binary(bytes)}</td>
       <td data-label="Goes on" title={expiresAt && exact(expiresAt)}>
         {expiresAt === undefined ? "Stays" : day(expiresAt)}
+        {awaits.length > 0 && ` while ${awaits.join(", ")} ${awaits.length === 1 ? "exists" : "exist"}`}
       </td>
       <td className={t["actions"]}>
         <RestoreButton entry={props.entry} />

@@ -3370,6 +3370,7 @@ export interface Trash {
   cause: "deleted" | "replaced" | "rollback" | "newImage" | "failover" | "clusterRestore";
   actor?: string;
   expiresAt?: string;
+  awaits: string[];
   bytes: number;
   data: TrashedData[];
 }
@@ -4871,6 +4872,9 @@ export interface Paths {
   "trash/{entry}": {
     GET: { answer: Trash };
   };
+  "trash/{entry}/matches": {
+    GET: { query: { filter?: string; sort?: string }; answer: TrashList };
+  };
   "trash/{entry}:restore": {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
@@ -6296,7 +6300,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "stateful": {
       type: "boolean",
       default: false,
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its image has a VOLUME.",
     },
     "together": {
       type: "string",
@@ -6809,7 +6813,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "stateful": {
       type: "boolean",
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
     "protect": {
@@ -9901,7 +9905,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "stateful": {
       type: "boolean",
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
     "protect": {
@@ -10335,7 +10339,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "stateful": {
       type: "boolean",
       default: false,
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its image has a VOLUME.",
     },
     "together": {
       type: "string",
@@ -10781,7 +10785,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "stateful": {
       type: "boolean",
-      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its pulled image has a VOLUME.",
+      description: "Whether it has one instance that stays on its worker and is updated in place, keeping its volumes. Each VOLUME of its image gets one. A new service of one instance is stateful by default if its image has a VOLUME.",
     },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
     "protect": {

@@ -89,6 +89,8 @@ final class TrashCommandsTest {
         covey("user create data");
 
         assertThat(refused(4, "trash restore data")).contains("user/data, volume/data");
+        assertThat(refused(4, "trash show data")).contains("user/data, volume/data");
+        assertThat(refused(3, "trash show other")).contains("covey trash list");
         assertThat(refused(4, "trash restore user/data")).contains("--as");
         assertThat(refused(3, "trash restore other")).contains("covey trash list");
         assertThat(covey("trash restore user/data --as old")).contains("Restored user 'old'.");

@@ -1,7 +1,6 @@
 package dev.covey.cli.command.trash;
 
 import dev.covey.cli.api.Api;
-import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.ApiField;
@@ -15,13 +14,10 @@ import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.ResourceColumns;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.DisplayNames;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.PluralForms;
 import dev.covey.model.ValueFormat;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -70,6 +66,7 @@ public final class TrashCommands {
                         Column.of("Created", Api.Trash.CREATED_AT, ValueFormat.DATE),
                         Column.of("Expires", Api.Trash.EXPIRES_AT, ValueFormat.DATE)
                                 .orElse("never"),
+                        Column.of("Waits for the volumes", Api.Trash.AWAITS).detail(),
                         Column.of("Data", Api.Trash.DATA, "{form} {name}[ on {nodeName}][ ({bytes:traffic})]")))
                 .show(options.output(), entry);
     }
@@ -113,7 +110,7 @@ public final class TrashCommands {
         }
     }
 
-    private static ApiReply explained(String name, Supplier<ApiReply> request) {
+    private static <T> T explained(String name, Supplier<T> request) {
         try {
             return request.get();
         } catch (CliException e) {
@@ -181,32 +178,13 @@ public final class TrashCommands {
         return entries.stream().map(Api.Trash::id).collect(Collectors.toSet());
     }
 
-    /** Returns all entries, or those that a user means by a name, oldest first. */
+    /** Returns all entries, or those that a name selects, oldest first. */
     private static List<Api.Trash> entries(GlobalOptions options, @Nullable String name) {
-        List<Api.Trash> found = Api.TrashList.of(options.client().list(ApiRequests.of(ALL))).items().stream()
-                .filter(entry -> name == null
-                        || List.of(entry.id(), entry.name(), qualified(entry)).contains(DisplayNames.normalized(name)))
-                .sorted(Comparator.comparing(entry -> Instant.parse(entry.createdAt())))
-                .toList();
-        if (name == null) {
-            return found;
-        }
-        List<String> kinds =
-                found.stream().map(TrashCommands::qualified).distinct().sorted().toList();
-        if (kinds.isEmpty()) {
-            throw missing(name);
-        }
-        if (kinds.size() > 1) {
-            throw new CliException(
-                    ExitCode.CONFLICT,
-                    "The trash has several things with this name. Choose one of: %s."
-                            .formatted(CellFormatter.text(String.join(", ", kinds))));
-        }
-        return found;
-    }
-
-    private static String qualified(Api.Trash entry) {
-        return entry.kind() + "/" + entry.name();
+        return Api.TrashList.of(
+                        name == null
+                                ? options.client().list(ApiRequests.of(ALL))
+                                : explained(name, () -> options.client().list(ApiRequests.of(ALL, name) + "/matches")))
+                .items();
     }
 
     private static String amount(long entries, long bytes) {

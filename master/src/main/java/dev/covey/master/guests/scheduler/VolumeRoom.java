@@ -27,7 +27,12 @@ public final class VolumeRoom {
         FieldChecks.require(
                 size >= least,
                 "bytes",
-                "must be at least %d MiB, because a volume cannot shrink.".formatted(Math.ceilDiv(least, 1 << 20)));
+                "must be at least %d MiB, %s."
+                        .formatted(
+                                Math.ceilDiv(least, 1 << 20),
+                                volume.spec().fixedBytes().isPresent()
+                                        ? "because a volume cannot shrink"
+                                        : "for its data and its file system"));
         boolean changed =
                 volume.spec().growth().isPresent() || size != volume.spec().bytes();
         VolumeSpec larger = volume.spec().withDiskOfAtLeast(size);

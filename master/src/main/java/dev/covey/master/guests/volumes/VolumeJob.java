@@ -117,7 +117,7 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
         if (restored.isPresent()) {
             commands.run(context, "restored", RollbackTrash.close(restored.get()));
         }
-        return "snapshot " + name;
+        return restored.isPresent() ? "the data from the trash" : "snapshot " + name;
     }
 
     private static void awaitRollback(Attach request) throws InterruptedException {

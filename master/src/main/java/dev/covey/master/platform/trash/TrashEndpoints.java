@@ -5,6 +5,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -12,6 +13,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
@@ -98,6 +100,15 @@ public final class TrashEndpoints {
                 .openToResellers();
         return kinds.of(
                 kind,
+                ApiEndpoint.reads(
+                                ALL + "/{entry}/matches",
+                                AccessLevel.VIEWER,
+                                EndpointDoc.lists(
+                                        TAG,
+                                        "Lists the entries that an id or a name selects, oldest first.",
+                                        TrashView.class),
+                                call -> matches(executor.reading(call).resources(), call))
+                        .forResellers(),
                 ApiEndpoint.writes(
                                 RequestMethod.POST,
                                 ALL + "/{entry}:restore",
@@ -129,6 +140,15 @@ public final class TrashEndpoints {
                         .flatMap(describer -> describer.describe(entry, resources))
                         .toList(),
                 resources);
+    }
+
+    private ApiResponse matches(Resources resources, ApiCall call) {
+        List<TrashView> found = new TrashSelector(call.variable("entry"))
+                .find(resources, call.caller().actor()).stream()
+                        .map(entry -> view(entry, resources))
+                        .toList();
+        return ApiResponse.json(new ResourceList<>(
+                ListHandler.select(call, found), resources.view().revision()));
     }
 
     private ApiResponse restore(CommandExecutor executor, ApiCall call) {

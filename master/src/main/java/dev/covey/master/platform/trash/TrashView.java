@@ -5,6 +5,7 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.TrashSpec;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param kind project, service, job, instance, volume or user
  * @param actor Who has deleted or replaced it. Absent if Covey has.
  * @param expiresAt When Covey empties it. Absent if it stays until somebody empties it.
+ * @param awaits The volumes that a project has left for its next deploy. It does not expire while they exist.
  * @param bytes The disk space that its data takes on workers, as far as they have reported it.
  * @param data Its data on workers.
  */
@@ -26,6 +28,7 @@ public record TrashView(
         TrashSpec.TrashCause cause,
         @OmittedIfEmpty Optional<String> actor,
         @OmittedIfEmpty Optional<Instant> expiresAt,
+        List<String> awaits,
         long bytes,
         List<TrashedDataView> data) {
     /**
@@ -44,6 +47,10 @@ public record TrashView(
                 spec.cause(),
                 Optional.of(spec.actor()).filter(actor -> !actor.isEmpty()),
                 TrashRows.expiry(resources, entry),
+                spec.awaits().stream()
+                        .flatMap(key -> KindCatalog.parseKey(key).flatMap(resources::get).stream())
+                        .map(Resource::name)
+                        .toList(),
                 data.stream().mapToLong(TrashedDataView::bytes).sum(),
                 data);
     }
