@@ -231,7 +231,8 @@ final class ProjectTest {
         assertThat(
                         shell(
                                 "grep -v data:/db compose.yaml >bare.yaml && covey project deploy -f bare.yaml --take-over --plan"))
-                .contains("'shop-postgres' is unchanged")
+                .contains("Nothing was changed")
+                .doesNotContain("shop-postgres", "shop-data")
                 .endsWith("exit 0\n");
     }
 

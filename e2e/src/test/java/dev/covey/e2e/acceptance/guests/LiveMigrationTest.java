@@ -102,6 +102,7 @@ final class LiveMigrationTest {
         lab.covey("instance start vm");
         lab.awaitBoot("vm");
         assertThat(lab.exec("vm", "cat /data/snapshot")).isEqualTo("early");
+        lab.covey("trash empty --forever");
         VpnTestCluster.until(
                 "no copy is left elsewhere",
                 () -> Stream.of(lab.master, workers.getLast())

@@ -279,6 +279,18 @@ final class VirtualMachineTest {
 
     @Test
     @Order(10)
+    @Tag("long")
+    void aMachineReturnsFromTheTrashWithItsDisk() {
+        GuestLab lab = CLUSTER.get();
+        lab.exec("second", "echo kept >/data/mark; sync");
+        lab.covey("instance delete second");
+        VpnTestCluster.until("it has stopped", () -> GuestLab.qemuCount(lab.master) == 0);
+        lab.covey("trash restore instance/second");
+        lab.awaitExec("second", "ls /sys/firmware/efi && grep kept /data/mark");
+    }
+
+    @Test
+    @Order(11)
     void deletedMachinesLeaveNothingBehindOnceTheTrashIsEmptied() {
         GuestLab lab = CLUSTER.get();
         lab.covey("instance delete second");

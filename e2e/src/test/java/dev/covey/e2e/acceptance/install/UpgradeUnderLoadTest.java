@@ -158,7 +158,12 @@ final class UpgradeUnderLoadTest {
             project.repeat();
             project.change("second");
             data.assertInEngine();
+            lab.run(master, "covey user create gone && covey user delete gone");
+            lab.run(master, "covey volume create scrap --size 8M --on one && covey volume delete scrap");
             step(PREVIOUS, writer, () -> lab.runDocumented(master, "upgrade --back"));
+            assertThat(lab.run(master, "covey volume list; covey user list"))
+                    .contains("scrap-in-trash-")
+                    .doesNotContain("gone");
             project.assertRunsOn();
             project.change("third");
             data.assertInEngine();
@@ -166,6 +171,9 @@ final class UpgradeUnderLoadTest {
             data.awaitInVolumes();
             project.assertRunsOn();
             project.change("fourth");
+            lab.run(
+                    master,
+                    "covey trash restore gone && covey trash restore scrap && covey volume snapshot scrap back");
             lab.run(master, "covey volume verify pages");
             FeatureLevel level = FeatureLevel.latest();
             assertThat(TestMachines.asked(master, "upgrade")

@@ -27,6 +27,7 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.RepositorySchedule;
 import dev.covey.model.guests.storage.RepositorySpec;
+import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.model.json.Json;
@@ -120,7 +121,9 @@ final class ClusterWithEverything {
                                 location,
                                 replica,
                                 Optional.empty(),
-                                Optional.empty()));
+                                Optional.empty(),
+                                Optional.of(new VolumeSpace(
+                                        4096, 8388608, VolumeSpace.FillLevel.HAS_ROOM, "", Optional.empty()))));
         var schedule = new RepositorySchedule(0, 0, List.of(), 1, 0, 0, 0, 0);
         var passphrase = ResourceSeeder.sealed("passphrase");
         seed.create("near", new RepositorySpec("/srv/near", "", passphrase, Optional.empty(), schedule, Map.of(), now));
