@@ -14,7 +14,7 @@ import dev.covey.agent.platform.host.ContainerIds;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
-import dev.covey.model.guests.storage.ImageArchive;
+import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;

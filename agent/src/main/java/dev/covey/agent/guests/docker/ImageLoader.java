@@ -2,7 +2,7 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.model.guests.storage.ImageArchive;
+import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.InstanceItem;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.covey.agent.guests.docker;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.requests.NodeReplyStream;
-import dev.covey.model.guests.storage.ImageArchive;
+import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;

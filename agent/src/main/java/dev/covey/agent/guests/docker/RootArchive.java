@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.docker;
 
-import dev.covey.model.guests.storage.ImageArchive;
+import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import java.io.ByteArrayInputStream;

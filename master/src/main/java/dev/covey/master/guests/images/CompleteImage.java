@@ -7,7 +7,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.storage.ImageArchive;
+import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.TransactionBuilder;

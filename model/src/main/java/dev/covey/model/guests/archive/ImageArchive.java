@@ -1,5 +1,6 @@
-package dev.covey.model.guests.storage;
+package dev.covey.model.guests.archive;
 
+import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
