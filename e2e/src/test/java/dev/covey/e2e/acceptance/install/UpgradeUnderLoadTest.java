@@ -214,6 +214,8 @@ final class UpgradeUnderLoadTest {
         private void start() {
             masters.getLast().startSystemd();
             cluster.workers.getFirst().startSystemd();
+            cluster.workers.getFirst().run("mount -o remount,bind,rw /sys"); // for the hairpin mode of its bridges
+            PodmanSetup.prepare(master); // it builds images
             nodes.forEach(host -> lab.install(host, first));
             nodes.forEach(lab::offerReleases);
             lab.create(master);
@@ -230,6 +232,17 @@ final class UpgradeUnderLoadTest {
                     master,
                     EveryKind.script()
                             + "; covey volume update pages --replicate-to two; covey export | grep -v ^profileTitle >export.yaml");
+            until(
+                    "the deleted project's container has ended",
+                    () -> cluster.workers.stream()
+                                    .mapToLong(
+                                            worker -> worker.run("pgrep -af 'bin/[c]onmon' | grep -v -- --exec- || :")
+                                                    .lines()
+                                                    .count())
+                                    .sum()
+                            == TestMachines.asked(master, "instances")
+                                    .path("items")
+                                    .size());
             cluster.startApps(cluster.workers);
             // Clients keep using every load balancer, also while its agent is away.
             until("both load balancers serve", () -> cluster.offeredBalancers().size() == 2);

@@ -168,8 +168,7 @@ public record InstanceManifest(
         InstanceMigration.requireNone(resources, instance, new TransactionBuilder(resources.view()));
         var source = ArchiveRequest.InstanceSource.newBuilder()
                 .setId(instance.id())
-                .setOwnDiskHasData(
-                        new OwnDiskData(resources, instance).describe().isPresent())
+                .setOwnDiskHasData(new OwnDiskData(resources, instance).mayChangeWithVolumes())
                 .setSparse(true);
         List<Disk> disks = new ArrayList<>();
         for (VolumeMount mount : instance.spec().options().volumes()) {

@@ -1,5 +1,6 @@
 package dev.covey.master.guests.instances.status;
 
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.cluster.CoreKinds;
@@ -7,6 +8,7 @@ import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
@@ -39,13 +41,38 @@ public record OwnDiskData(Resources resources, Resource<WorkerInstanceSpec, Inst
                 .map(paths -> "its image's VOLUME " + String.join(", ", paths));
     }
 
+    /**
+     * Returns whether a copy must take the own disk from the same moment as the volumes. Where Covey has added a
+     * volume, nobody has said that all data is in volumes.
+     */
+    public boolean mayChangeWithVolumes() {
+        return describe().isPresent()
+                || (instance.spec().owner().isEmpty()
+                        && instance.spec().options().volumes().stream().anyMatch(VolumeMount::automatic));
+    }
+
     /** Returns why a singleton does not fail over. A worker that was removed has taken the disk with it. */
     Optional<String> whyNoFailover(String node) {
+        String name = ShellWords.lastArgument(instance.name());
         return describe()
+                .map(data -> "%s. To start it without that data, run 'covey instance update --disposable-disk %s'"
+                        .formatted(data, name))
+                .or(() -> unreplicatedAutomaticVolume()
+                        .map("volume '%s'. Only a protected instance takes its VOLUMEs along"::formatted))
                 .filter(_ ->
                         instance.spec().kind() == InstanceClass.SINGLETON && resources.exists(CoreKinds.NODE, node))
-                .map(data ->
-                        "It waits for its worker, which has the only copy of %s. To start it without that data, run 'covey instance update --disposable-disk %s'."
-                                .formatted(data, ShellWords.lastArgument(instance.name())));
+                .map("It waits for its worker, which has the only copy of %s."::formatted);
+    }
+
+    /** Its user has not asked for such a volume, and may count on a failover. */
+    private Optional<String> unreplicatedAutomaticVolume() {
+        return PlacedVolume.attachedTo(resources, instance.spec()).stream()
+                .filter(volume -> !volume.isShared()
+                        && volume.spec().replication().isEmpty()
+                        && !instance.spec().options().protect())
+                .filter(volume -> instance.spec().options().volumes().stream()
+                        .anyMatch(mount -> mount.automatic() && mount.volume().equals(volume.id())))
+                .map(PlacedVolume::name)
+                .findFirst();
     }
 }
