@@ -145,6 +145,9 @@ final class ContainerFiles implements AutoCloseable {
         words.addAll(List.of("!", "-type", "s", "-printf", "%i %C@ %y %s %P\\0"));
         try (RunningProgram find = command(directory, words).start(HostPrograms.STORAGE_LIMIT);
                 Scanner records = new Scanner(find.output(), StandardCharsets.UTF_8).useDelimiter("\0")) {
+            if (!records.hasNext()) {
+                throw new IOException("find has not even listed the directory itself");
+            }
             while (records.hasNext()) {
                 FileState file = parse(prefix, records.next());
                 if (isOwn(file.name()) && mountOf(file.name()).equals(mount)) {
@@ -195,7 +198,7 @@ final class ContainerFiles implements AutoCloseable {
                     .inputFrom(list)
                     .start(HostPrograms.STORAGE_LIMIT);
             try (tar;
-                    InputStream content = tar.output()) {
+                    InputStream content = new CompleteArchive(tar.output())) {
                 ContainerRoots.append(content, prefix, List.of(), _ -> {}, to);
                 content.transferTo(OutputStream.nullOutputStream());
                 requireSuccess(tar.awaitExit(), "tar");

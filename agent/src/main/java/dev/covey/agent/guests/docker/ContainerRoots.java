@@ -118,9 +118,9 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
         if (disk.isPresent()) {
             DiskReserve.require(disk.get(), usage.copiedRootBytes(instance));
         }
-        return access.container("GET", instance, "/export")
+        return new CompleteArchive(access.container("GET", instance, "/export")
                 .timeout(EngineRequest.COPY_TIMEOUT)
-                .open();
+                .open());
     }
 
     /** In an archive of a directory, Podman gives all files to the container's user. */
@@ -178,7 +178,8 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
             Consumer<TarArchiveEntry> correct,
             TarArchiveOutputStream to)
             throws IOException {
-        try (InputStream archive = request.timeout(EngineRequest.COPY_TIMEOUT).open()) {
+        try (InputStream archive =
+                new CompleteArchive(request.timeout(EngineRequest.COPY_TIMEOUT).open())) {
             append(archive, directory, excluded, correct, to);
         }
     }
@@ -198,6 +199,7 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
             throws IOException {
         TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive));
         TarArchiveEntry entry = from.getNextEntry();
+
         // Docker names the first entry after the directory, and Podman names it "/".
         String top = directory.isEmpty() || entry == null ? "" : relative(entry.getName(), "");
         for (; entry != null; entry = from.getNextEntry()) {

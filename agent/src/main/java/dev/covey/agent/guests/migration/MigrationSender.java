@@ -100,6 +100,10 @@ public record MigrationSender(
         if (offer.getRunning() && !instance.getRunning()) {
             throw new InstanceException("The instance is shutting down. Migrate it when it has stopped.");
         }
+        // Only its start on the target proves the copy.
+        if (!offer.getRunning() && instance.getRunning() && !marks.hasExited(instance.getId())) {
+            throw new InstanceException("The instance should run, but does not. Repair it or stop it first.");
+        }
         long pausedMillis;
         try (OutgoingMigration migration = new OutgoingMigration(this, instance, replicas, request, reply)) {
             try {
