@@ -3,6 +3,8 @@ package dev.covey.simulation;
 import dev.covey.master.cluster.JobDependencies;
 import dev.covey.master.cluster.membership.join.JoinCommandFormatter;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
+import dev.covey.master.cluster.upgrade.NodeRebootClient;
+import dev.covey.master.cluster.upgrade.RebootJob;
 import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.projects.ProjectBackupJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
@@ -24,13 +26,14 @@ import dev.covey.simulation.client.ScriptCommandParser;
 import dev.covey.simulation.master.JobHost;
 import dev.covey.simulation.master.JobThread;
 import dev.covey.simulation.master.ThreadedJobs;
+import dev.covey.simulation.store.SimulatedQuorum;
 import dev.covey.simulation.worker.SimulatedImages;
 import dev.covey.simulation.worker.SimulatedRepository;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Wires the real jobs for projects and volumes to a simulated master. For one thread. */
+/** Wires the real jobs for projects, volumes and reboots to a simulated master. For one thread. */
 final class DataJobs implements AutoCloseable {
     private final SimulatedWorld world;
     private final ThreadedJobs threads = new ThreadedJobs();
@@ -75,6 +78,13 @@ final class DataJobs implements AutoCloseable {
         List<OperationJob> all = new ArrayList<>(List.of(
                 deploys,
                 new ProjectDeleteJob(steps, thread::pause),
+                new RebootJob(
+                        new NodeRebootClient(broker),
+                        steps,
+                        new SimulatedQuorum(host.body().machine(), world.group()),
+                        clock,
+                        thread::pause,
+                        world.products().workloads(new ClusterMetrics())),
                 new ProjectBackupJob(dependencies),
                 new ProjectRestoreJob(dependencies, deploys)));
         Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, broker, steps)));

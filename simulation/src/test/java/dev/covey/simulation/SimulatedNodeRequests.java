@@ -9,6 +9,7 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.simulation.master.JobThread;
 import dev.covey.simulation.worker.SimulatedAgent;
+import dev.covey.simulation.worker.SimulatedContainers;
 import dev.covey.simulation.worker.SimulatedRepository;
 import dev.covey.simulation.worker.SimulatedVolumeAgent;
 import dev.covey.wire.request.BlockingBidiStream;
@@ -17,6 +18,8 @@ import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.NodeRequestInput;
+import dev.covey.wire.v1.RebootOrder;
+import dev.covey.wire.v1.RebootReport;
 import io.grpc.stub.CallStreamObserver;
 import java.time.Duration;
 import java.util.HashSet;
@@ -31,6 +34,7 @@ import java.util.function.BooleanSupplier;
  */
 final class SimulatedNodeRequests implements NodeRequestSender {
     private static final Duration WORK = Duration.ofSeconds(1);
+    private static final Duration BOOT = Duration.ofSeconds(20);
 
     private final SimulatedWorld world;
     private final JobThread thread;
@@ -74,11 +78,30 @@ final class SimulatedNodeRequests implements NodeRequestSender {
                 worker.perform(request.getAttachment().getKey(), request.getVolume());
                 call.end(List.of());
             }
+            case REBOOT -> {
+                obey(world.machine(node).orElseThrow(), request.getReboot()).ifPresent(call::reply);
+                call.end(List.of());
+            }
             case READ_LOG, TASK_NOT_SET -> call.end(List.of());
             default -> throw new UnsupportedOperationException(request.getTaskCase() + " is not simulated.");
         }
         thread.pause(WORK);
         broker.onReply(node, call.stream);
+    }
+
+    private Optional<NodeReply.Builder> obey(SimulatedMachine machine, RebootOrder order) {
+        SimulatedContainers engine = machine.dock();
+        if (order.getStep() == RebootOrder.Step.UPDATE) {
+            engine.installUpdates();
+        } else if (order.getStep() == RebootOrder.Step.REBOOT && order.getBoot().equals(engine.boot())) {
+            machine.shutDown(() -> world.scheduler().after(BOOT, machine.name() + " boots", machine::powerOn));
+        }
+        return Optional.of(order)
+                .filter(_ -> order.getStep() == RebootOrder.Step.REPORT)
+                .map(_ -> NodeReply.newBuilder()
+                        .setReboot(RebootReport.newBuilder()
+                                .setBoot(engine.boot())
+                                .addAllWorking(engine.isBroken() ? List.of() : List.of("containers"))));
     }
 
     /** Waits until a worker has a session with the job's master, and has the volumes that it is to fill. */

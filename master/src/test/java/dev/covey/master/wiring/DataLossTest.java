@@ -168,7 +168,7 @@ final class DataLossTest {
 
     @Test
     void aRebootThatMovesAReplicaIsMarked() {
-        var progress = new RebootProgress("reboot", List.of("w1"), Optional.empty());
+        var progress = new RebootProgress("reboot", List.of("w1"));
         assertThat(new DataLossGuard(InstanceDataLoss.RULES, false)
                         .losses(
                                 new Resources(cluster.local.fixture.store.view()),

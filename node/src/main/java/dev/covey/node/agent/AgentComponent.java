@@ -247,7 +247,12 @@ public final class AgentComponent implements AutoCloseable {
                 NodeRequest.TaskCase.INSTALL_PACKAGES,
                 packages,
                 NodeRequest.TaskCase.REBOOT,
-                new RebootTask(machine.programs(), packages),
+                new RebootTask(
+                        machine.programs(),
+                        packages,
+                        () -> products.started().stream()
+                                .flatMap(product -> product.working().stream())
+                                .toList()),
                 NodeRequest.TaskCase.SHUT_DOWN,
                 new ShutdownTask(
                         machine.programs(), context.tasks(), () -> stopWorkloads(PlannedDeparture::ofCluster)));

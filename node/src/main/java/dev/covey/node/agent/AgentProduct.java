@@ -41,6 +41,11 @@ interface AgentProduct extends AutoCloseable {
         return false;
     }
 
+    /** Tries its engines, and names what they can run, such as "containers". Blocks for at most 30 seconds. */
+    default List<String> working() {
+        return List.of();
+    }
+
     /** Has its reconcilers take a step soon. */
     default void wake() {}
 

@@ -9,12 +9,14 @@ import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.RebootOrder;
 import dev.covey.wire.v1.RebootReport;
 import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Carries out {@code covey node reboot} on this node. The reboot is an ordinary one, so the node leaves as it does
  * after {@code systemctl reboot}.
  */
-record RebootTask(HostPrograms programs, PackageTask packages) implements NodeTask {
+record RebootTask(HostPrograms programs, PackageTask packages, Supplier<List<String>> working) implements NodeTask {
 
     @Override
     public int run(NodeRequest request, NodeReplyStream reply) throws IOException {
@@ -25,6 +27,7 @@ record RebootTask(HostPrograms programs, PackageTask packages) implements NodeTa
                 reply.send(NodeReply.newBuilder()
                         .setReboot(RebootReport.newBuilder()
                                 .setBoot(MachineBoot.id())
+                                .addAllWorking(order.getChecksEngines() ? working.get() : List.of())
                                 .setNeeded(MachineBoot.rebootReason().isPresent())));
             case UPDATE -> packages.update(reply);
             case REBOOT -> {

@@ -269,7 +269,13 @@ public final class MasterComponent implements MemberComponent {
                         store.quorum(),
                         context.clock(),
                         workloads),
-                new RebootJob(new NodeRebootClient(broker), steps, store.quorum(), context.clock(), workloads),
+                new RebootJob(
+                        new NodeRebootClient(broker),
+                        steps,
+                        store.quorum(),
+                        context.clock(),
+                        TaskRunner::pause,
+                        workloads),
                 new KeyRotation(rotations()),
                 new DatabaseKeyRotation(rotations(), new DatabaseKeys(context.store(), store), context.ids()::secret),
                 new AuthorityRotation(

@@ -8,6 +8,7 @@ import dev.covey.master.cluster.membership.masters.RemoveMaster;
 import dev.covey.master.cluster.operations.CancelOperation;
 import dev.covey.master.cluster.operations.RetryOperation;
 import dev.covey.master.cluster.settings.ChangeCluster;
+import dev.covey.master.cluster.upgrade.RebootRequests;
 import dev.covey.master.elastic.clusters.ChangeElasticCluster;
 import dev.covey.master.elastic.clusters.CreateElasticCluster;
 import dev.covey.master.elastic.clusters.SecretRollouts;
@@ -140,6 +141,8 @@ public final class ScriptCommandParser {
             case "master add" -> new AddMaster(name, "");
             case "master remove" -> new RemoveMaster(name, "");
             case "node readdress" -> readdress(name, line.after("to").orElseThrow());
+            case "node reboot", "node update" ->
+                RebootRequests.start(ids.id(), line.rest(2).all(), line.at(1).equals("update"));
             case "node drain" -> availability(name, NodeSpec.Availability.DRAINED);
             case "node resume" -> availability(name, NodeSpec.Availability.ACTIVE);
             case "node remove" ->

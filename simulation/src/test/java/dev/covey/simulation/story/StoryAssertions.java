@@ -122,6 +122,7 @@ final class StoryAssertions {
                         .map(id -> simulation.names().of(GuestKinds.INSTANCE, id)));
             case "versions" -> versions(question.at(1));
             case "last-operation" -> lastOperation();
+            case "boots" -> simulation.machine(question.at(1)).dock().boot();
             case "alarms" -> count(" event: alarm ");
             case "starts" -> count(": starts " + question.at(1));
             case "led" -> "" + simulation.turnout().now((int) question.number(1));

@@ -5,6 +5,7 @@ import dev.covey.agent.platform.desired.DesiredStateLog;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Epoch;
+import dev.covey.model.json.EnumNames;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
@@ -12,6 +13,7 @@ import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.client.ScriptLine;
 import dev.covey.simulation.store.MasterStore;
+import dev.covey.simulation.worker.SimulatedContainers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -49,6 +51,10 @@ public final class StoryFaults {
             case "accept-loss" -> simulation.data().accept(line.at(1));
             case "fill-disk" -> machine(line).dock().volumes().fill();
             case "mkfs" -> machine(line).dock().setMovesData(!line.has("missing"));
+            case "offer-update" ->
+                machine(line)
+                        .dock()
+                        .offerUpdate(EnumNames.parse("damage", line.at(3), SimulatedContainers.Damage.class));
             case "start" -> machine(line).start();
             case "off" -> machine(line).powerOff();
             case "on" -> machine(line).powerOn();

@@ -2,6 +2,7 @@ package dev.covey.simulation.worker;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceEngine;
+import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.RootTrash;
 import dev.covey.agent.guests.watchdog.SingletonWatchdog;
 import dev.covey.model.guests.GuestKinds;
@@ -73,6 +74,18 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     private Capacity capacity = CAPACITY;
     private Duration delay = Duration.ZERO;
     private int boots;
+    private Damage pending = Damage.NONE;
+    private boolean installed;
+    private Damage damage = Damage.NONE;
+
+    /** What an update does to the engine. */
+    public enum Damage {
+        NONE,
+        /** The containers end, and none starts any more. The engine still answers. */
+        RUNTIME,
+        /** The engine answers no more after the next boot. */
+        ENGINE
+    }
 
     /** The containers of a machine, of which there are none yet. */
     public SimulatedContainers(
@@ -112,7 +125,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     }
 
     /** A word that changes with each boot. */
-    String boot() {
+    public String boot() {
         return Integer.toString(boots);
     }
 
@@ -140,6 +153,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     /** Everything stops; the disks stay. */
     public void losePower() {
         boots++;
+        damage = damage == Damage.NONE && installed ? pending : damage;
         running().forEach(instance -> tracker.now(machine, instance, false));
         running().forEach(volumes::close);
         containers.replaceAll((_, _) -> false);
@@ -335,7 +349,10 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     }
 
     @Override
-    public void start(InstanceItem instance) {
+    public void start(InstanceItem instance) throws InstanceException {
+        if (damage != Damage.NONE) {
+            throw new InstanceException("Cannot start the container: runc failed.");
+        }
         startedWith.put(instance.getId(), instance);
         put(instance.getId(), true, "starts");
         unused.remove(instance.getId());
@@ -379,4 +396,25 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     @Override
     public void keepOnly(Set<String> digests) {}
+
+    /** Sets what the next update does, and repairs what an earlier one has done. */
+    public void offerUpdate(Damage next) {
+        pending = next;
+        damage = Damage.NONE;
+        installed = false;
+    }
+
+    /** Installs the update that is on offer. */
+    public void installUpdates() {
+        installed = true;
+        if (pending == Damage.RUNTIME) {
+            damage = pending;
+            running().forEach(instance -> put(instance, false, "sees the crash of"));
+        }
+    }
+
+    /** Returns whether the engine fails the agent's check. */
+    public boolean isBroken() {
+        return damage == Damage.ENGINE;
+    }
 }

@@ -14,12 +14,16 @@ import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.RebootOrder;
 import dev.covey.wire.v1.RebootReport;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Sends the orders of a rolling reboot to nodes, which it knows by their ids. Thread-safe; blocks. */
 public record NodeRebootClient(NodeRequestBroker broker) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Longer than a node waits for an engine that hangs. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(45);
 
     /** A node is not trusted to end its output. */
     private static final int MAX_LINES = 20;
@@ -38,6 +42,20 @@ public record NodeRebootClient(NodeRequestBroker broker) {
     Optional<RebootReport> tryReport(String node) {
         try {
             return Optional.of(report(node));
+        } catch (ProblemException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns what the node has just proved able to run, such as "containers"; empty if it does not answer. */
+    Optional<List<String>> tryWorking(String node) {
+        NodeRequest.Builder check =
+                NodeRequest.newBuilder().setReboot(RebootOrder.newBuilder().setChecksEngines(true));
+        try (var request = broker.ask(node, check, CHECK_TIMEOUT)) {
+            return Optional.of(List.copyOf(request.first().getReboot().getWorkingList()).stream()
+                    .limit(MAX_LINES)
+                    .map(ObservedNode::cut)
+                    .toList());
         } catch (ProblemException e) {
             return Optional.empty();
         }

@@ -163,7 +163,7 @@ public record RebootEndpoint(
                 "Cannot reboot node '%s'. %s Repair that, or leave it out with --skip.".formatted(node.name(), why));
     }
 
-    private record StartReboot(StartOperation start, List<String> order, List<String> effects) implements Command {
+    record StartReboot(StartOperation start, List<String> order, List<String> effects) implements Command {
         @Override
         public Kind kind() {
             return CoreKinds.OPERATION;
@@ -180,7 +180,7 @@ public record RebootEndpoint(
             CommandPlan plan = start.plan(context);
             plan.builder()
                     .expectUnchanged(Key.specPrefix(CoreKinds.OPERATION))
-                    .put(RebootProgress.ROW, new RebootProgress(start.id(), order, Optional.empty()));
+                    .put(RebootProgress.ROW, new RebootProgress(start.id(), order));
             return plan.withEffects(effects);
         }
     }

@@ -7,13 +7,20 @@ import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.StoredAt;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Reboots machines one at a time (decision 128). Any later master, and a retry, go on from its {@link RebootProgress}.
  */
 public record RebootJob(
-        NodeRebootClient nodes, JobCommandRunner steps, QuorumMembership quorum, Clock clock, NodeWorkloads workloads)
+        NodeRebootClient nodes,
+        JobCommandRunner steps,
+        QuorumMembership quorum,
+        Clock clock,
+        Consumer<Duration> pause,
+        NodeWorkloads workloads)
         implements OperationJob {
 
     static final String TYPE = "node-reboot";

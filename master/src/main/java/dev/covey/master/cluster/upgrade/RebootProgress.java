@@ -5,6 +5,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.Setting;
 import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.Resources;
@@ -19,9 +20,16 @@ import java.util.Optional;
  * @param operation the id of that operation
  * @param remaining the ids of the nodes that are not done, in order
  * @param first what the first of them was like before its reboot; absent until that reboot is about to be ordered
+ * @param beforeUpdate what it was like before its updates; absent until those are about to be installed
  */
 @StoredAt(RebootProgress.ROW)
-public record RebootProgress(String operation, List<String> remaining, Optional<Before> first) {
+public record RebootProgress(
+        String operation, List<String> remaining, Optional<Before> first, Optional<Before> beforeUpdate) {
+
+    /** Creates the progress of a reboot that has not begun with the first of these nodes. */
+    public RebootProgress(String operation, List<String> remaining) {
+        this(operation, remaining, Optional.empty(), Optional.empty());
+    }
 
     /** The key of its row. */
     public static final String ROW = "upgrade/reboot";
@@ -32,8 +40,13 @@ public record RebootProgress(String operation, List<String> remaining, Optional<
      * @param boot identifies the boot that is to end
      * @param impaired what was out of order already
      * @param guests the names of the resources that must return to the node, by their ids
+     * @param working what the node could run, such as "containers"
      */
-    public record Before(String boot, List<String> impaired, Map<String, String> guests) {}
+    public record Before(
+            String boot,
+            List<String> impaired,
+            Map<String, String> guests,
+            @Setting(byDefault = "[]") List<String> working) {}
 
     /** Returns the progress of the operation with this id; empty if a later reboot has begun. */
     static Optional<RebootProgress> of(Resources resources, String operation) {
@@ -54,11 +67,15 @@ public record RebootProgress(String operation, List<String> remaining, Optional<
     }
 
     RebootProgress rebooting(Before before) {
-        return new RebootProgress(operation, remaining, Optional.of(before));
+        return new RebootProgress(operation, remaining, Optional.of(before), Optional.empty());
+    }
+
+    RebootProgress updating(Before before) {
+        return new RebootProgress(operation, remaining, Optional.empty(), Optional.of(before));
     }
 
     RebootProgress next() {
-        return new RebootProgress(operation, List.copyOf(remaining.subList(1, remaining.size())), Optional.empty());
+        return new RebootProgress(operation, List.copyOf(remaining.subList(1, remaining.size())));
     }
 
     /** Stores a later state of the running operation. */

@@ -46,7 +46,7 @@ final class RollingReboot {
         this.job = job;
         this.context = context;
         this.options = context.parameters(RebootJob.Parameters.class);
-        this.rolling = new RollingRestart(context, job.quorum(), job.clock(), RollingReboot::stopped);
+        this.rolling = new RollingRestart(context, job.quorum(), job.clock(), job.pause(), RollingReboot::stopped);
         this.timeout = Duration.ofSeconds(options.timeoutSeconds());
     }
 
@@ -112,29 +112,44 @@ final class RollingReboot {
     /** Updates a node and orders its reboot. Returns empty if it needs none. */
     private Optional<RebootProgress.Before> order(String node, String name, RebootProgress progress)
             throws InterruptedException {
-        RebootReport report = rolling.await(name, "answer", timeout, () -> reportIfReady(node));
+        RebootReport report = awaitReport(node, name);
+        Optional<RebootProgress.Before> recorded = progress.first().or(progress::beforeUpdate);
+        RebootProgress.Before found = recorded.isPresent() ? recorded.get() : observe(node, name, report);
         if (options.update() && progress.first().isEmpty()) {
+            save("before update " + node, progress.updating(found));
             update(node, name);
-            report = rolling.await(name, "answer", timeout, () -> reportIfReady(node));
+            report = awaitReport(node, name);
+            awaitWorkloads(node, name, "has installed its updates", found);
         }
         if (options.ifNeeded() && !report.getNeeded()) {
             context.log("'%s' needs no reboot".formatted(name));
             return Optional.empty();
         }
         rolling.awaitTurn(node, name);
-        Resources resources = context.resources();
         var before = progress.first()
                 .filter(hasBoot(report))
-                .orElse(new RebootProgress.Before(
-                        report.getBoot(),
-                        impaired(),
-                        job.workloads()
-                                .ask(product -> product.displacedByReboot(resources, node))
-                                .collect(Collectors.toMap(Resource::id, Resource::name))));
+                .orElse(new RebootProgress.Before(report.getBoot(), found.impaired(), guestsOn(node), found.working()));
         save("reboot " + Sha256Digests.hex(node + before.boot()).substring(0, 16), progress.rebooting(before));
         context.log("rebooting '%s'".formatted(name));
         job.nodes().reboot(node, before.boot());
         return Optional.of(before);
+    }
+
+    private RebootReport awaitReport(String node, String name) throws InterruptedException {
+        return rolling.await(name, "answer", timeout, () -> reportIfReady(node));
+    }
+
+    private RebootProgress.Before observe(String node, String name, RebootReport report) throws InterruptedException {
+        List<String> working =
+                rolling.await(name, "answer", timeout, () -> job.nodes().tryWorking(node));
+        return new RebootProgress.Before(report.getBoot(), impaired(), guestsOn(node), working);
+    }
+
+    private Map<String, String> guestsOn(String node) {
+        Resources resources = context.resources();
+        return job.workloads()
+                .ask(product -> product.displacedByReboot(resources, node))
+                .collect(Collectors.toMap(Resource::id, Resource::name));
     }
 
     private static Predicate<RebootProgress.Before> hasBoot(RebootReport report) {
@@ -163,13 +178,13 @@ final class RollingReboot {
                 timeout,
                 () -> reportIfReady(node).filter(report -> !hasBoot(report).test(before)));
         rolling.awaitDatabase(node, name);
-        awaitWorkloads(name, before);
+        awaitWorkloads(node, name, "has rebooted", before);
         boolean moved = false;
         for (Map.Entry<String, String> guest : new TreeMap<>(before.guests()).entrySet()) {
             moved |= moveBack(guest.getKey(), guest.getValue(), node, name);
         }
         if (moved) {
-            awaitWorkloads(name, before);
+            awaitWorkloads(node, name, "has rebooted", before);
         }
         context.log("'%s' is healthy".formatted(name));
     }
@@ -190,7 +205,10 @@ final class RollingReboot {
                 .toList();
     }
 
-    private void awaitWorkloads(String name, RebootProgress.Before before) throws InterruptedException {
+    /** Waits until all works that did before. {@code change} completes "Node 'x'". */
+    private void awaitWorkloads(String node, String name, String change, RebootProgress.Before before)
+            throws InterruptedException {
+        awaitEngines(node, name, change, before);
         long since = job.clock().nanos();
         List<String> last = List.of();
         while (job.clock().since(since).compareTo(timeout) < 0) {
@@ -204,11 +222,24 @@ final class RollingReboot {
                     timeout.minus(job.clock().since(since)),
                     () -> Optional.of(impairedSince(before)).filter(List::isEmpty));
         }
-        throw rolling.stop("Node '%s' has rebooted, but these were not healthy again within %d s: %s."
+        throw rolling.stop("Node '%s' %s, but these were not healthy again within %d s: %s."
                 .formatted(
                         name,
+                        change,
                         timeout.toSeconds(),
                         String.join(", ", impairedSince(before).isEmpty() ? last : impairedSince(before))));
+    }
+
+    /** A node whose guests have moved away shows no other sign of a broken engine. */
+    private void awaitEngines(String node, String name, String change, RebootProgress.Before before)
+            throws InterruptedException {
+        for (String what : before.working()) {
+            if (rolling.poll(timeout, () -> job.nodes().tryWorking(node).filter(now -> now.contains(what)))
+                    .isEmpty()) {
+                throw rolling.stop("Node '%s' %s, but can no longer run %s. See 'covey doctor' on it."
+                        .formatted(name, change, what));
+            }
+        }
     }
 
     /** Returns whether the guest has moved. One that no longer fits on the node runs elsewhere, which is no failure. */

@@ -12,11 +12,11 @@ import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -26,7 +26,12 @@ import java.util.function.Supplier;
  *
  * @param stopped makes the job's failure from a sentence about its cause
  */
-record RollingRestart(JobContext context, QuorumMembership quorum, Clock clock, Function<String, Problem> stopped) {
+record RollingRestart(
+        JobContext context,
+        QuorumMembership quorum,
+        Clock clock,
+        Consumer<Duration> pause,
+        Function<String, Problem> stopped) {
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration QUORUM_TIMEOUT = Duration.ofMinutes(2);
@@ -125,7 +130,7 @@ record RollingRestart(JobContext context, QuorumMembership quorum, Clock clock, 
             if (result.isPresent()) {
                 return result;
             }
-            TaskRunner.pause(POLL);
+            pause.accept(POLL);
         }
         return Optional.empty();
     }

@@ -8,6 +8,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.UpgradeOrder;
 import dev.covey.wire.v1.UpgradeReport;
 import java.io.IOException;
@@ -40,7 +41,8 @@ final class RollingUpgrade {
     RollingUpgrade(UpgradeJob job, JobContext context) {
         this.job = job;
         this.context = context;
-        this.rolling = new RollingRestart(context, job.quorum(), job.clock(), RollingUpgrade::stopped);
+        this.rolling =
+                new RollingRestart(context, job.quorum(), job.clock(), TaskRunner::pause, RollingUpgrade::stopped);
         this.target = context.parameters(UpgradeTarget.Parameters.class).target();
         this.restartTimeout = Duration.ofSeconds(target.timeoutSeconds()).plusMinutes(3);
     }

@@ -55,7 +55,7 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
                         .filter(status -> status.node().equals(node.id()))
                         .isPresent())
                 .filter(instance -> instance.spec().placement().node().isEmpty()
-                        && instance.spec().owner().isEmpty())
+                        && instance.spec().keepsData())
                 .filter(this::shouldLeave)
                 .filter(instance -> SharingGroup.of(resources, instance).isAlone())
                 .toList();
