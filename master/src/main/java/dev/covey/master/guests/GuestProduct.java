@@ -33,6 +33,7 @@ import dev.covey.master.guests.instances.ProtectionController;
 import dev.covey.master.guests.instances.status.InstancesController;
 import dev.covey.master.guests.instances.status.OwnDiskReports;
 import dev.covey.master.guests.instances.status.SingletonLeaseGranter;
+import dev.covey.master.guests.instances.status.StandInLeaseEndpoint;
 import dev.covey.master.guests.instances.tasks.InstanceConsoleEndpoints;
 import dev.covey.master.guests.instances.tasks.SnapshotJob;
 import dev.covey.master.guests.migration.DrainMigrationController;
@@ -110,6 +111,11 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
         api.views().add(GuestKinds.SEGMENT, (resource, spec, _) -> SegmentView.of(resource, spec));
         api.add(InstanceKind.declare(seals), InstanceKind.failures(executor));
         api.add(new InstanceConsoleEndpoints(executor, broker, ids).endpoints());
+        api.add(new StandInLeaseEndpoint(
+                        api.reader(),
+                        executor.live(),
+                        api.dependencies().machine().clock())
+                .endpoint());
         api.add(new VolumeEndpoints(executor, kinds, ids).endpoints());
         api.add(new VolumeUploadEndpoints(executor, broker, ids).endpoints());
         api.add(new PoolEndpoints(executor, kinds, ids).endpoints());

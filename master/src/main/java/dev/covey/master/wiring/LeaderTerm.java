@@ -12,10 +12,12 @@ import dev.covey.runtime.control.ControllerRegistry;
 import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The controllers and dispatcher of one period in which this master leads. Safe for use by many threads. */
 final class LeaderTerm {
@@ -150,6 +152,14 @@ final class LeaderTerm {
             @Override
             public Optional<Long> lastTwoWayContact(String node) {
                 return dispatch.heartbeats().lastTwoWayContact(node);
+            }
+
+            @Override
+            public Optional<Long> lastLeaseRenewal(String node) {
+                return Stream.concat(
+                                lastTwoWayContact(node).stream(),
+                                context.metrics().lastStandIn(node).filter(at -> at - since() > 0).stream())
+                        .max(Comparator.naturalOrder());
             }
 
             @Override

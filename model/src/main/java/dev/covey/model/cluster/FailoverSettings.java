@@ -12,6 +12,9 @@ import java.time.Duration;
  */
 public record FailoverSettings(long singletonLeaseMillis, long restartTimeoutMillis, ShutdownPolicy shutdownPolicy) {
 
+    /** The shortest lease. */
+    public static final long MIN_LEASE_MILLIS = 8_000;
+
     /** The longest restart timeout, and therefore the longest lease that a master ever grants. */
     public static final Duration MAX_RESTART_TIMEOUT = Duration.ofHours(1);
 
@@ -30,7 +33,7 @@ public record FailoverSettings(long singletonLeaseMillis, long restartTimeoutMil
     }
 
     public FailoverSettings {
-        FieldChecks.range("singletonLeaseMillis", singletonLeaseMillis, 8_000, 300_000);
+        FieldChecks.range("singletonLeaseMillis", singletonLeaseMillis, MIN_LEASE_MILLIS, 300_000);
         FieldChecks.range("restartTimeoutMillis", restartTimeoutMillis, 30_000, MAX_RESTART_TIMEOUT.toMillis());
     }
 

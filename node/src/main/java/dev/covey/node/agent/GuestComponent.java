@@ -75,6 +75,7 @@ import dev.covey.pki.tls.MemberTrustManager;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
+import dev.covey.runtime.process.JavaCommand;
 import dev.covey.runtime.task.CloseStack;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
@@ -138,7 +139,8 @@ public final class GuestComponent implements AgentProduct {
         BootClock boot = new BootClock(Path.of("/proc/uptime"));
         leases = new SingletonLeases(
                 boot,
-                ProcessWatchdog.of(context.node().nodeId(), context.directory().root(), boot));
+                ProcessWatchdog.of(context.node().nodeId(), context.directory().root(), boot,
+                        JavaCommand.of(LeaseStandIn.class, context.directory().root().toString())));
         tunnels = GuestEngines.tunnels(context.directory(), context.node(), host, context.ids());
         engines = GuestEngines.of(
                 context.directory(), context.node(), host, context.clock(), context.ids(), context.tasks());

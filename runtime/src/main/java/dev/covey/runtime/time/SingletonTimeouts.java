@@ -1,5 +1,6 @@
 package dev.covey.runtime.time;
 
+import dev.covey.model.cluster.FailoverSettings;
 import java.time.Duration;
 
 /**
@@ -17,6 +18,9 @@ public record SingletonTimeouts(Duration lease) {
 
     /** How long after its lease a singleton has stopped on any worker that gets CPU time at all. */
     public static final Duration STOP_MARGIN = Duration.ofSeconds(3);
+
+    /** The lease that the stand-in for a dead agent gets. No recorded lease is shorter, so the masters wait for it. */
+    public static final Duration STAND_IN_LEASE = Duration.ofMillis(FailoverSettings.MIN_LEASE_MILLIS);
 
     /** How much faster or slower than true time a machine's clock may run; real ones: 0.0005. */
     public static final double RATE_ERROR = 0.04;

@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.runtime.process.JavaCommand;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -20,17 +21,14 @@ public final class MachineResumer {
 
     /** Starts a guard for a running machine. The JVM starts only if the guard has to act. */
     static FreezeGuard guard(QemuMachine machine) throws IOException {
-        List<String> resume = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx32m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                MachineResumer.class.getName(),
+        List<String> resume = JavaCommand.of(
+                MachineResumer.class,
                 String.valueOf(machine.pid()),
                 machine.runDirectory().toString());
-        return FreezeGuard.start(List.of(), List.of(resume), machine.host().tasks());
+        return FreezeGuard.start(
+                List.of(),
+                List.of(resume),
+                machine.host().tasks());
     }
 
     /** Takes the id of the QEMU process and its working directory. */

@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.watchdog;
 
 import dev.covey.agent.guests.watchdog.WatchdogFeed.Container;
+import dev.covey.model.ShellWords;
 import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.task.TaskRunner;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,8 @@ public final class ProcessWatchdog implements SingletonWatchdog {
     private final Path home;
     private final LongSupplier clock;
     private final List<String> launcher;
+    private final List<String> standIn;
+    private boolean introduced;
     private final Map<String, Long> until = new HashMap<>();
     private final Map<String, String> watched = new HashMap<>();
     private long number;
@@ -56,8 +60,12 @@ public final class ProcessWatchdog implements SingletonWatchdog {
      * @param home the node's data directory; nothing may run once it is gone
      * @param clock nanoseconds since boot, as in /proc/uptime
      * @param launcher the command prefix for a process that outlives this one and its service
+     * @param standIn the command that renews the leases if this process dies; it gets {@code directory} as a further
+     *     argument
      */
-    public ProcessWatchdog(Path directory, Path home, LongSupplier clock, List<String> launcher) throws IOException {
+    public ProcessWatchdog(Path directory, Path home, LongSupplier clock, List<String> launcher, List<String> standIn)
+            throws IOException {
+        this.standIn = List.copyOf(standIn);
         this.directory = directory;
         this.home = home;
         this.clock = clock;
@@ -75,7 +83,8 @@ public final class ProcessWatchdog implements SingletonWatchdog {
      *
      * @param node the node's id
      */
-    public static ProcessWatchdog of(String node, Path home, LongSupplier clock) throws IOException {
+    public static ProcessWatchdog of(String node, Path home, LongSupplier clock, List<String> standIn)
+            throws IOException {
         Path memory = Path.of(Files.isWritable(Path.of("/run")) ? "/run/covey" : "/dev/shm/covey");
         // systemd kills a service's leftover processes, so the watchdog gets its own unit.
         List<String> launcher = Files.isDirectory(Path.of("/run/systemd/system"))
@@ -84,7 +93,7 @@ public final class ProcessWatchdog implements SingletonWatchdog {
                                 DetachedCommand.shutdownOrder().stream())
                         .toList()
                 : DETACHED;
-        return new ProcessWatchdog(memory.resolve(node), home, clock, launcher);
+        return new ProcessWatchdog(memory.resolve(node), home, clock, launcher, standIn);
     }
 
     @Override
@@ -112,7 +121,20 @@ public final class ProcessWatchdog implements SingletonWatchdog {
         return true;
     }
 
+    /** Tells the script which process is the agent, and what to start if that dies. */
+    private void introduce() throws IOException {
+        String command = Stream.concat(standIn.stream(), Stream.of(directory.toString()))
+                .map(ShellWords::quote)
+                .collect(Collectors.joining(" "));
+        Files.writeString(directory.resolve("stand-in"), "exec " + command + "\n");
+        Files.writeString(directory.resolve("agent"), ProcessHandle.current().pid() + "\n");
+        introduced = true;
+    }
+
     private long write() throws IOException {
+        if (!introduced || !Files.exists(directory.resolve("agent"))) {
+            introduce();
+        }
         Map<String, Container> containers = new HashMap<>();
         watched.forEach(
                 (instance, id) -> containers.put(instance, new Container(id, until.getOrDefault(instance, 0L))));
@@ -195,6 +217,7 @@ public final class ProcessWatchdog implements SingletonWatchdog {
             return;
         }
         if (watched.isEmpty()) {
+
             Files.deleteIfExists(directory.resolve("feed")); // the script then exits
         } else {
             write();

@@ -62,7 +62,7 @@ record WatchdogFeed(long number, Map<String, Container> containers) {
             long kill = stop == 0 ? 0 : stop + grace.toNanos() / HUNDREDTH;
             lines.add(stop + " " + kill + " " + container.id() + " " + instance);
         });
-        Path next = file.resolveSibling("feed.next");
+        Path next = file.resolveSibling(file.getFileName() + ".next");
         Files.write(next, lines);
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }

@@ -1,9 +1,9 @@
 package dev.covey.agent.platform.host;
 
 import dev.covey.runtime.process.ExternalProgram;
+import dev.covey.runtime.process.JavaCommand;
 import dev.covey.runtime.process.RunningProgram;
 import dev.covey.runtime.process.TimeLimit;
-import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.lang.foreign.Arena;
@@ -13,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The program that replaces a mount with one that shows its files' owners as {@link ContainerIds}; see
@@ -36,18 +34,7 @@ public final class IdMappedMount {
 
     /** Returns the command that runs this program for a mount point. */
     public static List<String> command(String directory) {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx32m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                        .map(entry -> new File(entry).getAbsolutePath())
-                        .collect(Collectors.joining(File.pathSeparator)),
-                IdMappedMount.class.getName(),
-                directory);
+        return JavaCommand.of(IdMappedMount.class, directory);
     }
 
     /** Takes the mount point. */

@@ -8,11 +8,15 @@
 # asked to end, when it is killed, its id, its instance. Both in hundredths of a second since the
 # machine was started, as /proc/uptime counts them: suspended and frozen machines count on. Each
 # look is written down in DIRECTORY/seen: the number that was read, and when.
+#
+# When the process in DIRECTORY/agent has died, it runs DIRECTORY/stand-in once. That program
+# writes later deadlines to DIRECTORY/renewed, in the format of the feed.
 
 directory=$1
 home=$2
 proc=${3:-/proc}
 asked=''
+replaced=''
 
 # When memory runs out, others go first.
 echo -1000 2>/dev/null >"/proc/$$/oom_score_adj"
@@ -42,13 +46,37 @@ judge() {
     fi
 }
 
+# Takes the stand-in's deadlines if they are later, unless an agent has given the lease up.
+extend() {
+    [ -e renewed ] && [ "$stop" != 0 ] || return
+    while read -r later_stop later_kill other _; do
+        if [ "$other" = "$container" ] && [ "$later_stop" -gt "$stop" ]; then
+            stop=$later_stop kill=$later_kill
+        fi
+    done <renewed
+}
+
+# An agent that has announced its restart has long leases, and needs no stand-in.
+stand_in() {
+    [ -e agent ] && [ "$stop" -gt "$now" ] && [ "$stop" -lt $((now + 2000)) ] || return
+    read -r pid <agent
+    [ -n "$pid" ] && [ "$pid" != "$replaced" ] || return
+    state=Z
+    read -r _ _ state _ <"$proc/$pid/stat"
+    [ "$state" = Z ] || return
+    replaced=$pid
+    nice -n -10 sh stand-in </dev/null >/dev/null &
+}
+
 look() {
     read -r now _ <"$proc/uptime"
     now=${now%.*}${now#*.}
     {
         read -r number
         while read -r stop kill container _; do
+            extend
             judge "$stop" "$kill" "$container"
+            stand_in
         done
     } <feed
     echo "$number $now" >seen
@@ -79,5 +107,5 @@ while [ -e feed ] && [ -e "$home" ]; do
 done 2>/dev/null
 [ -e feed ] && end_all 2>/dev/null
 trap - EXIT
-rm -f feed feed.next seen watchdog.sh
+rm -f feed feed.next renewed renewed.next agent stand-in seen watchdog.sh
 cd / && rmdir "$directory" "${directory%/*}" 2>/dev/null

@@ -27,7 +27,7 @@ final class ProcessWatchdogTest {
     private final BootClock clock = new BootClock(Path.of("/proc/uptime"));
 
     private ProcessWatchdog watchdog(List<String> launcher) throws IOException {
-        return new ProcessWatchdog(root.resolve("node/watchdog"), root, clock, launcher);
+        return new ProcessWatchdog(root.resolve("node/watchdog"), root, clock, launcher, List.of("true"));
     }
 
     private Optional<ProcessHandle> process() {

@@ -119,6 +119,31 @@ final class WatchdogScriptTest {
     }
 
     @Test
+    void theStandInForADeadAgentKeepsOnlyTheRenewedContainerRunning() throws IOException {
+        Process renewed = contained("libpod-" + ONE + ".scope", "sleep", "600");
+        Process other = contained("libpod-" + OTHER + ".scope", "sleep", "600");
+        Path stat =
+                Files.writeString(Files.createDirectory(root.resolve("proc/7")).resolve("stat"), "7 (java) S 1\n");
+        replace("watchdog/agent", "7\n");
+        replace(
+                "watchdog/stand-in",
+                "printf '0\\n11500 11700 %s i\\n' >renewed.next; mv renewed.next renewed".formatted(ONE));
+        replace("watchdog/feed", "1\n" + line(ONE) + line(OTHER));
+        watchdog();
+        pollsAgain(2);
+        assertThat(root.resolve("watchdog/renewed")).as("while the agent lives").doesNotExist();
+
+        Files.delete(stat);
+        await().atMost(BOUND).until(() -> Files.exists(root.resolve("watchdog/renewed")));
+        now("112.00");
+        ends(other);
+        pollsAgain(3);
+        assertThat(renewed.isAlive()).isTrue();
+        now("117.00");
+        ends(renewed);
+    }
+
+    @Test
     void aContainerThatStartsAfterItsLeaseExpiredIsKilled() throws IOException {
         now("200.00");
         replace("watchdog/feed", "1\n" + line(ONE));

@@ -84,9 +84,21 @@ final class SingletonTest {
 
     @Test
     @Order(4)
-    void itStopsUnderAKilledAgentBeforeItsReplacementStarts() {
+    void itOutlivesAKilledAgentAndStopsOnceThatWorkerIsCutOff() {
+        // A stand-in has to start within the lease, which takes some seconds on a busy machine.
+        machines.covey(master, "cluster update --singleton-lease 20s");
+        int beats = HeartbeatInstance.of(one).size();
+        until(
+                "it runs on with the default lease",
+                () -> HeartbeatInstance.of(one).size() > beats + 40);
         agent(one).signal("KILL");
-        moves("agent killed", one, two);
+        double killed = HeartbeatInstance.now(one);
+        until(
+                "it runs for longer than a failover takes",
+                () -> HeartbeatInstance.of(one).getLast() > killed + 27);
+        assertThat(HeartbeatInstance.of(two)).isEmpty();
+        one.unplug();
+        moves("agent killed, then unplugged", one, two);
         assertThat(machines.covey(master, "instance explain db")).contains("was on 'one' before");
     }
 

@@ -95,7 +95,7 @@ public final class VolumeContactController implements Controller {
         Optional<Long> replicaStart = volume.replicaReport(view).flatMap(ObservedVolume::recentStart);
         // Fencing counts only these contacts. A late worker's first message must not end the wait for it.
         Optional<Duration> silence =
-                liveness.lastTwoWayContact(node).map(heard -> Duration.ofNanos(context.nanos() - heard));
+                liveness.lastLeaseRenewal(node).map(heard -> Duration.ofNanos(context.nanos() - heard));
         Optional<VolumeContact> old = VolumeContact.of(view, volume);
         boolean current = old.filter(contact -> contact.replicaStart().equals(replicaStart)
                         && Duration.between(contact.heardAt(), context.time())

@@ -18,6 +18,7 @@ public final class ClusterMetrics {
 
     private final Map<String, Known> nodes = new TreeMap<>();
     private final Map<String, InboundMetrics> inbounds = new HashMap<>();
+    private final Map<String, Long> standIns = new HashMap<>();
     private final TimeSeriesStore series = new TimeSeriesStore();
     private @Nullable Set<Long> online;
 
@@ -45,6 +46,16 @@ public final class ClusterMetrics {
         figures.inbounds().forEach(i -> inbounds.put(i.id(), i));
         nodes.put(figures.node(), new Known(beat, history, totals));
         online = null;
+    }
+
+    /** Records that the stand-in for a node's agent asks for leases now, on the monotonic clock. Nothing drops it. */
+    public synchronized void standInAsks(String node, long nanos) {
+        standIns.merge(node, nanos, Math::max);
+    }
+
+    /** Returns when the stand-in for a node's agent last asked for leases. */
+    public synchronized Optional<Long> lastStandIn(String node) {
+        return Optional.ofNullable(standIns.get(node));
     }
 
     /** Drops the metrics of a lost or removed node. */

@@ -17,6 +17,11 @@ public interface NodeLiveness {
     /** Returns when a node last proved that it also receives this master's messages. */
     Optional<Long> lastTwoWayContact(String node);
 
+    /** Returns when a node's singletons last had their leases renewed, in a session or by a stand-in for its agent. */
+    default Optional<Long> lastLeaseRenewal(String node) {
+        return lastTwoWayContact(node);
+    }
+
     /** Returns whether a node's heartbeats have recently been seconds late. */
     default boolean isLate(String node) {
         return false;

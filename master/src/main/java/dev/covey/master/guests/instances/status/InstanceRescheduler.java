@@ -297,8 +297,7 @@ public record InstanceRescheduler(
 
     @Override
     public Optional<Instant> lastContact(String node) {
-        return Optional.of(time.minusNanos(silence.now() - silence.lastHeard(node)))
-                .filter(_ -> silence.wasHeard(node));
+        return silence.liveness().lastLeaseRenewal(node).map(at -> time.minusNanos(silence.now() - at));
     }
 
     /** Goes by the instance's stored status and its last report. */

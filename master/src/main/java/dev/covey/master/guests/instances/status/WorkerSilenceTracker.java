@@ -60,12 +60,17 @@ record WorkerSilenceTracker(NodeLiveness liveness, StoreView view, long now) {
 
     /** Returns whether the worker's singleton leases should no longer be renewed. */
     boolean isLeaseRevoked(String node) {
-        return isSilentFor(node, timeouts(node).withdrawn());
+        return sinceRenewal(node).compareTo(timeouts(node).withdrawn()) >= 0;
     }
 
     /** Returns whether the worker's singletons are guaranteed to have stopped. */
     boolean isLeaseExpired(String node) {
-        return isSilentFor(node, timeouts(node).rescheduled());
+        return sinceRenewal(node).compareTo(timeouts(node).rescheduled()) >= 0;
+    }
+
+    /** Returns the time since the last renewal of the worker's leases, or since the leader term began. */
+    Duration sinceRenewal(String node) {
+        return Duration.ofNanos(now - liveness.lastLeaseRenewal(node).orElse(liveness.since()));
     }
 
     /** Returns whether the worker has been unresponsive for at least {@code time}. */
@@ -76,9 +81,12 @@ record WorkerSilenceTracker(NodeLiveness liveness, StoreView view, long now) {
     /** Returns the delay until the next threshold if the worker stays unresponsive. */
     Duration next(String node) {
         Duration silent = of(node);
+        Duration unrenewed = sinceRenewal(node);
         Duration next = Stream.of(
-                        SILENT, LOST, timeouts(node).withdrawn(), timeouts(node).rescheduled())
-                .map(threshold -> threshold.minus(silent))
+                        SILENT.minus(silent),
+                        LOST.minus(silent),
+                        timeouts(node).withdrawn().minus(unrenewed),
+                        timeouts(node).rescheduled().minus(unrenewed))
                 .filter(Duration::isPositive)
                 .min(Comparator.naturalOrder())
                 .map(SOON::plus)

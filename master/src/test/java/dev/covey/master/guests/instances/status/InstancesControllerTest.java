@@ -39,6 +39,7 @@ final class InstancesControllerTest {
     private static final long GIBIBYTE = 1L << 30;
 
     private final Map<String, Long> beats = new HashMap<>();
+    private final Map<String, Long> standIns = new HashMap<>();
     private final NodeLiveness heard = new NodeLiveness() {
         @Override
         public long since() {
@@ -53,6 +54,11 @@ final class InstancesControllerTest {
         @Override
         public Optional<Long> lastTwoWayContact(String node) {
             return lastHeard(node);
+        }
+
+        @Override
+        public Optional<Long> lastLeaseRenewal(String node) {
+            return Optional.ofNullable(standIns.get(node)).or(() -> lastHeard(node));
         }
 
         @Override
@@ -280,6 +286,28 @@ final class InstancesControllerTest {
         assertThat(status("a")).isEqualTo(new InstanceStatus(State.PENDING, "v", "", "w"));
         put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
         assertThat(status("a").state()).as("what the old one says").isEqualTo(State.PENDING);
+    }
+
+    @Test
+    void aSingletonStaysUntilTheLastLeaseOfAStandInHasRunOut() {
+        worker("w");
+        instance("a", InstanceClass.SINGLETON);
+        bench.seed.change(
+                GuestKinds.WORKER_INSTANCE,
+                "a",
+                spec -> spec.with(spec.options().withDisposableDisk(true)));
+        put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
+        worker("v");
+        pass(20, "w", "v");
+        for (int i = 0; i < 12; i++) {
+            pass(5, "v");
+            standIns.put("w", bench.clock.nanos());
+        }
+        assertThat(status("a").state()).isEqualTo(State.RUNNING);
+        pass(24, "v");
+        assertThat(status("a").node()).isEqualTo("w");
+        pass(2, "v");
+        assertThat(status("a").node()).isEqualTo("v");
     }
 
     private void availability(String worker, NodeSpec.Availability now) {
